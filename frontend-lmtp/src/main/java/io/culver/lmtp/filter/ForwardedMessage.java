@@ -15,6 +15,7 @@ import io.culver.sieve.language.MailAddress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -43,10 +44,7 @@ final class ForwardedMessage {
             byte[] original,
             Optional<RawText> edited,
             RedirectSender sender) {
-        if (HeaderBlock.of(original)
-                .all(Action.Redirect.MARK)
-                .map(field -> new String(field.value().toBytes(), UTF_8))
-                .anyMatch(mail.address()::equalsIgnoreCase)) {
+        if (redirectedBy(original).stream().anyMatch(mail.address()::equalsIgnoreCase)) {
             throw new MailException(
                     MailError.CANNOT, "The message was redirected before, and has come back");
         }
@@ -100,5 +98,13 @@ final class ForwardedMessage {
                         .all("Auto-Submitted")
                         .anyMatch(
                                 field -> AUTO_REPLIED.matcher(field.value().octets()).lookingAt());
+    }
+
+    /** The addresses whose filters have redirected the message with this header. */
+    static List<String> redirectedBy(byte[] header) {
+        return HeaderBlock.of(header)
+                .all(Action.Redirect.MARK)
+                .map(field -> new String(field.value().toBytes(), UTF_8))
+                .toList();
     }
 }

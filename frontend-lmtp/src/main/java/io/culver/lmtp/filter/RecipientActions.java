@@ -14,6 +14,8 @@ import io.culver.mime.MimeLimits;
 import io.culver.mime.ParsedMessage;
 import io.culver.model.AccountId;
 import io.culver.model.Flags;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.RawText;
@@ -26,6 +28,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -119,7 +123,21 @@ final class RecipientActions {
     private Relay.Forward forward(String address, Optional<RawText> header) {
         return forwards.computeIfAbsent(
                 address,
-                _ -> ForwardedMessage.of(mail, address, originalHeader(), header, redirectSender));
+                _ -> {
+                    byte[] original = originalHeader();
+                    requireNoLoopByGroup(address, original);
+                    return ForwardedMessage.of(mail, address, original, header, redirectSender);
+                });
+    }
+
+    /** Otherwise n users who redirect to their own group would make n! copies. */
+    private void requireNoLoopByGroup(String address, byte[] header) {
+        Set<String> earlier = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        earlier.addAll(ForwardedMessage.redirectedBy(header));
+        if (!earlier.isEmpty() && store.expand(address).stream().anyMatch(earlier::contains)) {
+            throw new MailException(
+                    MailError.CANNOT, "A user of that group has redirected the message before");
+        }
     }
 
     private byte[] originalHeader() {

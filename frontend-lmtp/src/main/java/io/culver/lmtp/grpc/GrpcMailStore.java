@@ -1,5 +1,6 @@
 package io.culver.lmtp.grpc;
 
+import io.culver.lmtp.lookup.Owners;
 import io.culver.lmtp.store.Content;
 import io.culver.lmtp.store.DeliveryResult;
 import io.culver.lmtp.store.MailStore;
@@ -37,6 +38,7 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Gatherers;
@@ -183,6 +185,11 @@ public final class GrpcMailStore implements MailStore {
     private FiltersGrpc.FiltersBlockingStub filters(AccountId account) {
         return Calls.within(CallLimits.CALL, FiltersGrpc.newBlockingStub(nodes.of(account)))
                 .withInterceptors(FILTER);
+    }
+
+    @Override
+    public List<String> expand(String address) {
+        return Owners.nameOf(address).map(new GrpcOwners(nodes, calls)::expand).orElse(List.of());
     }
 
     @Override

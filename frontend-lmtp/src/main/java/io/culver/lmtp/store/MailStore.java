@@ -9,6 +9,7 @@ import io.culver.model.SpecialUse;
 import io.culver.model.Undelivered;
 import io.culver.model.sieve.FilterOffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,6 +17,9 @@ import java.util.Optional;
 public interface MailStore {
     /** The recipient of mail to an address; empty if there is none. */
     Optional<Recipient> find(LoginName address);
+
+    /** The addresses of the users behind a group's address; none for any other. */
+    List<String> expand(String address);
 
     /**
      * Adds a message to an account, unless a Sieve script has to run first. Repeated calls with the

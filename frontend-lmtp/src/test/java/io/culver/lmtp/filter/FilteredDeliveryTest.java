@@ -157,6 +157,11 @@ class FilteredDeliveryTest {
         }
 
         @Override
+        public List<String> expand(String address) {
+            return List.of();
+        }
+
+        @Override
         public void note(AccountId account, Undelivered mail) {}
 
         @Override

@@ -56,6 +56,7 @@ class PostfixIT {
                         page.startCulver(postfix, Map.of("culver.quota.storage", "1M"))) {
             page.addAccount(PostfixPage.ADA);
             activate(
+                    PostfixPage.ADA,
                     """
                     require ["copy", "vacation"];
                     redirect :copy "paweł@example.net";
@@ -104,7 +105,7 @@ class PostfixIT {
         }
     }
 
-    /** Ada's filter sends the mail back to the group, and Cy has no room. */
+    /** The filters of Ada and Bob send the mail back to the group, and Cy has no room. */
     @Test
     void expandsAGroupAndKeepsTheMailOfASuspendedDomain() throws IOException, InterruptedException {
         try (var outside = new SmtpSink(0, "8BITMIME");
@@ -115,7 +116,9 @@ class PostfixIT {
             run("account quota cy@example.org --storage 1");
             run("group add office ada@example.org bob@example.org cy@example.org");
             run("group address add office info@example.org");
-            activate("redirect \"info@example.org\";");
+            for (String user : List.of(PostfixPage.ADA, "bob@example.org")) {
+                activate(user, "redirect \"info@example.org\";");
+            }
             run("domain suspend example.org");
 
             try (LmtpClient stranger = postfix.connect()) {
@@ -127,10 +130,10 @@ class PostfixIT {
             assertEquals(List.of(), postfix.logged("status=sent"));
 
             run("domain resume example.org");
-            eventually(() -> postfix.logged("status=sent").size() == 4);
+            eventually(() -> postfix.logged("status=sent").size() == 6);
             run("account quota cy@example.org --storage 1M");
-            eventually(() -> postfix.logged("status=sent").size() == 6 && postfix.isIdle());
-            assertEquals(List.of("order", "Your mail filter failed"), subjects(server));
+            eventually(() -> postfix.logged("status=sent").size() == 9 && postfix.isIdle());
+            assertEquals(2, subjects(server).stream().filter("order"::equals).count());
             assertEquals(List.of(), postfix.logged("status=bounced"));
         }
     }
@@ -142,13 +145,13 @@ class PostfixIT {
         assertEquals(0, Culver.run(words.toArray(String[]::new)), command);
     }
 
-    private void activate(String script) {
+    private void activate(String login, String script) {
         try (var client = AdministrationClient.open(folder.resolve("culver"))) {
             var operations = new OperationsClient(client.channel());
-            var ada = new LoginName("ada@example.org");
+            var user = new LoginName(login);
             var name = new ScriptName("main");
-            operations.run(new PutScript(ada, name, new ScriptText(script), Optional.empty()));
-            operations.run(new ActivateScript(ada, name, Optional.empty()));
+            operations.run(new PutScript(user, name, new ScriptText(script), Optional.empty()));
+            operations.run(new ActivateScript(user, name, Optional.empty()));
         }
     }
 
