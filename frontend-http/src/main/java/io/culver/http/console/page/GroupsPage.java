@@ -40,14 +40,7 @@ final class GroupsPage {
                     Route.post(
                             "/groups/remove-address",
                             Confirmation.before(
-                                    "group-address",
-                                    "removed",
-                                    visit ->
-                                            change(
-                                                    visit,
-                                                    "group",
-                                                    "removed",
-                                                    RemoveGroupAddress::new)),
+                                    "group-address", "removed", GroupsPage::removeAddress),
                             GroupsPage::show));
 
     private GroupsPage() {}
@@ -76,6 +69,10 @@ final class GroupsPage {
             }
             throw failure;
         }
+    }
+
+    private static Response removeAddress(Visit visit) {
+        return change(visit, "group", "removed", RemoveGroupAddress::new);
     }
 
     private static Response change(
