@@ -121,6 +121,11 @@ final class GrantedLogin implements ClientInterceptor {
         program = name;
     }
 
+    /** Whether the session was not yet notified of its end. It may take seconds to close. */
+    boolean lasts() {
+        return onEnd.isPresent();
+    }
+
     boolean matches(SessionFilter filter) {
         return filter.matches(identity, session);
     }

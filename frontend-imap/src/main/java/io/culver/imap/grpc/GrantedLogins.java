@@ -162,13 +162,13 @@ final class GrantedLogins {
         login.end(reason);
     }
 
-    /** The logins that match, from the query's cursor on. */
+    /** The logins that match and were not ended, from the query's cursor on. */
     SessionPage page(SessionQuery query) {
         SessionFilter filter = SessionCodec.decode(query.getFilter());
         var page = SessionPage.newBuilder().setQuery(query.getId());
         if (filter instanceof SessionFilter.Range range) {
             open.values().stream()
-                    .filter(it -> it.matches(range))
+                    .filter(it -> it.lasts() && it.matches(range))
                     .map(GrantedLogin::describe)
                     .sorted(Comparator.comparing(OpenSession::name))
                     .limit(range.limit())
@@ -176,7 +176,7 @@ final class GrantedLogins {
             return last(page);
         }
         for (Map.Entry<Long, GrantedLogin> it : open.tailMap(query.getAfter(), false).entrySet()) {
-            if (it.getValue().matches(filter)) {
+            if (it.getValue().lasts() && it.getValue().matches(filter)) {
                 page.addSessions(SessionCodec.encode(it.getValue().describe()));
                 if (page.getSessionsCount() == FrontendLimits.LISTED_SESSIONS) {
                     return page.setNext(it.getKey()).build();
