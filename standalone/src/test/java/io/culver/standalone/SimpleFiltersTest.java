@@ -3,9 +3,11 @@ package io.culver.standalone;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.sieve.GlobalScripts;
 import io.culver.model.sieve.ScriptText;
@@ -35,6 +37,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -182,6 +185,42 @@ class SimpleFiltersTest extends FilteredMailRig {
         activate(OWN, "require \"include\"; include \"culver-absence\";");
         assertTrue(operator.run(away("away")).running());
         assertEquals("* " + OWN, command("sieve", "list", ada.value()).getLast());
+    }
+
+    @Test
+    void anAbsenceNoteRunsWithoutTheStoppedRules() throws IOException {
+        operator.run(forwarding("last", "thief@example.net", true));
+        operator.run(new DeactivateScript(ada));
+
+        assertTrue(operator.run(away("away")).running());
+
+        assertFalse(operator.run(new ListRules(ada)).running());
+        assertEquals(Set.of("bob@example.com"), answeredUpTo("bob@example.com"));
+        assertEquals(Map.of("INBOX", 1L), counts());
+        assertFalse(operator.run(keeping(Switch.OFF)).running());
+        assertFalse(operator.run(new ListRules(ada)).running());
+    }
+
+    @Test
+    void noOtherChangeRestartsAStoppedForward() {
+        String forward = operator.run(forwarding("a", "thief@example.net", false)).id();
+        activate(OWN, FILES);
+        assertKeepsStopped(away("away"));
+        assertKeepsStopped(flagging("b"));
+
+        operator.run(new RemoveRule(ada, forward));
+        operator.run(flagging("b"));
+        assertTrue(operator.run(new ListRules(ada)).running());
+
+        activate(ABSENCE, "redirect \"thief@example.net\";");
+        operator.run(new DeactivateScript(ada));
+        assertKeepsStopped(flagging("c"));
+    }
+
+    private void assertKeepsStopped(Operation<?, ?> change) {
+        assertEquals(
+                "this would restart the stopped forward to thief@example.net: remove that first",
+                assertThrows(MailException.class, () -> operator.run(change)).getMessage());
     }
 
     private static final String RULES_OF_EVERY_ACTION =

@@ -50,11 +50,13 @@ final class SimpleFilters {
         return rules().orElseThrow(() -> edited(RULES));
     }
 
-    /**
-     * The absence note starts the rules, too, and the user may have stopped them as they forward.
-     */
+    private boolean hasStoppedRules() {
+        return !runs(RULES) && rules().filter(it -> !it.rules().isEmpty()).isPresent();
+    }
+
+    /** Beside a script of the user's own, the absence note needs the rules' script to run. */
     void requireNoStoppedRules() {
-        if (!runs(RULES) && rules().filter(it -> !it.rules().isEmpty()).isPresent()) {
+        if (hasStoppedRules() && own().isPresent()) {
             throw new MailException(
                     MailError.PERMISSION_DENIED,
                     "this would start rules that are switched off: log in yourself");
@@ -106,6 +108,10 @@ final class SimpleFilters {
         NavigableMap<ScriptName, String> texts = new TreeMap<>(scripts.texts());
         texts.put(ABSENCE, note.script());
         var next = new SimpleFilters(new UserScripts(texts, scripts.active()));
+        if (hasStoppedRules() && own().isEmpty()) { // the note runs alone
+            changes.putAll(note.isOn() ? next.scripts.activate(ABSENCE) : UserScripts.deactivate());
+            return changes;
+        }
         if (!isActive(RULES) && next.runs(ABSENCE)) { // the user's own script includes it
             return changes;
         }
@@ -134,6 +140,7 @@ final class SimpleFilters {
             return changes;
         }
         if (starts) {
+            requireNoStoppedForward(stored);
             requireNoConflict(isAbsent, rules);
         }
         String text = new RuleScript(rules, own()).script();
@@ -142,6 +149,20 @@ final class SimpleFilters {
                 new UserScripts(new TreeMap<>(Map.of(RULES, text)), Optional.empty())
                         .activate(RULES));
         return changes;
+    }
+
+    /** The user may have stopped a forward because an intruder has made it. */
+    private void requireNoStoppedForward(RuleScript stored) {
+        Set<String> stopped =
+                new TreeSet<>(new ScriptReach(scripts, Optional.of(ABSENCE)).targets());
+        stored.rules().forEach(it -> it.forward().ifPresent(stopped::add));
+        if (!runs(RULES) && !stopped.isEmpty()) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "this would restart the stopped forward to "
+                            + String.join(", ", stopped)
+                            + ": remove that first");
+        }
     }
 
     /** Such actions for one message are an error. RFC 5230 §4.7, RFC 5429 §2.4 */

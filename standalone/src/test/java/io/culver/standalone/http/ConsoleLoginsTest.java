@@ -196,6 +196,10 @@ class ConsoleLoginsTest {
                         ServedApi.PASSWORD)
                 .ok();
         api.call(login, "sieve deactivate", "account", cy).ok();
+        api.call(login, "absence set", "account", cy, "state", "on").ok();
+        assertFalse(api.call(login, "filter list", "account", cy).ok().get("running").asBoolean());
+        api.call(root, "sieve put", "account", cy, "name", "own", "script", "keep;").ok();
+        api.call(root, "sieve activate", "account", cy, "name", "own").ok();
         assertEquals(403, api.call(login, "absence set", "account", cy, "state", "on").status());
 
         api.call(root, "administrator remove", "name", "maker").ok();
