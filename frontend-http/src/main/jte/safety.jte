@@ -7,6 +7,7 @@
 @import io.culver.node.login.ListSessions
 @import io.culver.node.login.LockOutOthers
 @import io.culver.node.login.RevokeAppPassword
+@import io.culver.node.login.ShowDemands
 @import io.culver.node.login.ShowSecondFactor
 @import io.culver.node.mailbox.Share
 @import io.culver.node.mailbox.ShareMailbox
@@ -27,15 +28,20 @@
 @param List<Devices.Entry> devices
 @param List<Share> shares = List.of()
 @param Consent consent = null
+@param ShowDemands.Shown demands = null
 @param ListRules.Listed filters = null
 !{var sentences = new Sentences(t);}
 @template.part.page(v, title = "safety.title", lead = t.say("safety.lead"), content = @`
+    @if(v.form().entered("locked").equals("partly"))<p class="alert alert-danger">${t.text("lock-out.partly")}</p>@endif
+    @if(demands != null)@template.part.provider(v, demands)@endif
     @template.part.alarms(v, logins.alarms())
-    @if(v.may(LockOutOthers.class))
-        <form class="card card-body" method="post" action="${v.action("/safety/lock-out")}">
-            <div><button class="btn btn-outline-danger">${t.text(v.isOwn() ? "safety.lock-out" : "safety.lock-out-other")}</button></div>
+    @if(v.may(LockOutOthers.class) && !v.form().entered("done").equals("locked-out"))
+        <div class="card card-body">
+            <div>
+                <a class="btn btn-outline-danger" href="${v.link("/safety/lock-out")}">${t.text(v.isOwn() ? "safety.lock-out" : "safety.lock-out-other")}</a>
+            </div>
             <p class="form-text mb-0">${t.text("safety.lock-out.help")}</p>
-        </form>
+        </div>
     @endif
     @template.part.card(v, "safety.access", content = @`
         <ul class="list-group list-group-flush">

@@ -3,10 +3,12 @@
 @import io.culver.node.account.SetPassword
 @import io.culver.node.api.Caller
 @import io.culver.node.login.RemoveSecondFactor
+@import io.culver.node.login.ShowDemands
 @import io.culver.node.login.ShowSecondFactor
 @param Visit v
 @param Words t
 @param boolean hasPassword
+@param ShowDemands.Shown demands
 @param ShowSecondFactor.Shown factor
 
 @template.part.page(v, title = "security.title", content = @`
@@ -39,22 +41,11 @@
     @if(v.may(SetPassword.class))
         @template.part.card(v, "login.password", content = @`
             @if(hasPassword || !v.isOwn())
-                <form class="card-body narrow" method="post" action="${v.action("/security/password")}">
-                    @if(v.isOwn())
-                        @template.part.input(v, name = "present", label = "security.present", type = "password", required = true,
-                            autocomplete = "current-password")
-                    @endif
-                    @if(v.isOwn() && factor.codes())
-                        @template.part.input(v, name = "code", label = "security.code", required = true, autocomplete = "one-time-code")
-                    @endif
-                    @template.part.input(v, name = "new", label = "security.new", type = "password", required = true, autocomplete = "new-password")
-                    @template.part.input(v, name = "repeated", label = "security.repeated", type = "password", required = true,
-                        autocomplete = "new-password")
-                    <button class="btn btn-primary">${t.text("security.change")}</button>
-                </form>
+                @template.part.password(v, v.action("/security/password"))
             @else
                 @template.part.empty(v, "security.elsewhere")
             @endif
         `)
     @endif
+    @template.part.demands(v, demands, hasPassword)
 `)

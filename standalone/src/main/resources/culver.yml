@@ -111,8 +111,10 @@ culver:
     scope: email
     # Whether a user's session at the provider counts as a new login, which users without a password need for an
     # app password, a forwarding rule or a share. Set it only for a provider that authenticates nobody anew, such as
-    # Google: somebody at an unlocked browser can then get lasting access.
+    # Google: somebody at an unlocked browser can then get lasting access, and an intruder can return after a lock-out.
     accept-provider-session: false
+    # Where the login page sends users who have forgotten their password: an address with https://, mailto: or tel:.
+    password-help: ""
 
   jmap:
     # Whether front ends serve JMAP. They listen on the address of IMAP, and take the same certificates and logins.

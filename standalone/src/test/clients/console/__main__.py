@@ -26,6 +26,7 @@ STEPS = [
     accidents.mend_each_accident,
     users.clean_up_after_an_intruder,
     sign_on.by_openid,
+    sign_on.after_a_lock_out,
     sign_on.by_link,
     staff.add_accounts,
     staff.watch_long_work,

@@ -4,9 +4,11 @@ import json
 import os
 import re
 import shutil
+import time
 from pathlib import Path
 from urllib.request import ProxyHandler, Request, build_opener
 
+from judge import wait_until
 from judge.npm import fetch
 
 from .visitor import PLAIN, SECURE
@@ -17,7 +19,7 @@ REFUSED = "The single sign-on was refused"
 
 
 def provider_is_away(trial, you):
-    """Starts it afterwards: the server tries again only after ten seconds."""
+    """Starts it afterwards."""
     you.go(SECURE + "/login")
     you.press("Use single sign-on")
     you.reads("The service for single sign-on does not answer")
@@ -58,6 +60,25 @@ def by_openid(trial, you):
     you.go(re.findall(r"returns to (\S+)", (trial.scratch / "background.log").read_text(errors="replace"))[-1])
     you.reads(REFUSED)
     you.lacks("Log out")
+
+
+def after_a_lock_out(_, you):
+    """The session at the provider counts only until then."""
+    you.press("Use single sign-on")
+    you.reads("Log out")
+    you.open("/safety/lock-out")
+    you.press("Continue")
+    you.press("Revoke and end all sessions")
+    you.reads("must log in anew at that service")
+    ended = int(time.time())
+    you.inspect()
+    you.press("Log out")
+    wait_until(lambda: int(time.time()) > ended, "the second of the lock-out is over")
+    you.press("Use single sign-on")
+    you.fill(name=OLIVIA)
+    you.press("Sign in")
+    you.reads("Log out")
+    you.press("Log out")
 
 
 def by_link(_, you):

@@ -70,6 +70,11 @@ public final class Authenticator {
         }
     }
 
+    /** Sets what may refuse a browser's single sign-on, by the time of its authentication. */
+    public void guardSignOns(BiConsumer<AccountId, Optional<Instant>> guard) {
+        external.guardSignOns(guard);
+    }
+
     /** Absent unless browsers can log in at an OpenID provider. */
     public Optional<CodeFlow> codeFlow() {
         return external.codeFlow();

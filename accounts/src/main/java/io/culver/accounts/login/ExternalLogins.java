@@ -8,6 +8,7 @@ import io.culver.accounts.source.LoginMethod;
 import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -15,7 +16,9 @@ import io.culver.model.Secret;
 import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
 import io.culver.model.login.SignOnRefusal;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Logins of users whom another system authenticates, and their accounts. */
@@ -23,11 +26,16 @@ public final class ExternalLogins {
     private final IdentitySources sources;
     private final AccountDirectory directory;
     private final Accounts accounts;
+    private volatile BiConsumer<AccountId, Optional<Instant>> signOnGuard = (_, _) -> {};
 
     public ExternalLogins(IdentitySources sources, AccountDirectory directory, Accounts accounts) {
         this.sources = sources;
         this.directory = directory;
         this.accounts = accounts;
+    }
+
+    void guardSignOns(BiConsumer<AccountId, Optional<Instant>> guard) {
+        signOnGuard = guard;
     }
 
     Optional<CodeFlow> codeFlow() {
@@ -43,7 +51,12 @@ public final class ExternalLogins {
         }
         ExternalUser user = method.verify(credential);
         try {
-            return Authenticator.identity(entry(user), credential.method(), user.expires());
+            Identity identity =
+                    Authenticator.identity(entry(user), credential.method(), user.expires());
+            if (method instanceof CodeFlow) {
+                signOnGuard.accept(identity.account(), user.authenticated());
+            }
+            return identity;
         } catch (MailException e) {
             throw method instanceof CodeFlow ? CodeFlow.naming(user.login().value(), e) : e;
         }

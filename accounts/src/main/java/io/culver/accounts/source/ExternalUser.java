@@ -14,18 +14,32 @@ import java.util.Set;
  * @param expires when their session must end; empty for never
  * @param groups all groups that they are in; empty if the other system does not decide about
  *     groups. {@link GroupName#UNKNOWN} stands for those that it has left out
+ * @param authenticated when the user last proved who they are, if an ID token has that time
  */
 public record ExternalUser(
         LoginName login,
         boolean getsAccount,
         Optional<Instant> expires,
-        Optional<Set<GroupName>> groups) {
+        Optional<Set<GroupName>> groups,
+        Optional<Instant> authenticated) {
     public ExternalUser {
         groups = groups.map(Set::copyOf);
+    }
+
+    public ExternalUser(
+            LoginName login,
+            boolean getsAccount,
+            Optional<Instant> expires,
+            Optional<Set<GroupName>> groups) {
+        this(login, getsAccount, expires, groups, Optional.empty());
     }
 
     /** A user whose session need not end, and whose groups are Culver's. */
     public ExternalUser(LoginName login, boolean getsAccount) {
         this(login, getsAccount, Optional.empty(), Optional.empty());
+    }
+
+    public ExternalUser authenticatedAt(Optional<Instant> time) {
+        return new ExternalUser(login, getsAccount, expires, groups, time);
     }
 }

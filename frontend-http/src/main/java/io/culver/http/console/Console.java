@@ -6,6 +6,7 @@ import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.console.page.FormerPages;
 import io.culver.http.console.page.LoginPage;
+import io.culver.http.console.page.NewPasswordPage;
 import io.culver.http.console.page.Pages;
 import io.culver.http.web.Backend;
 import io.culver.http.web.Request;
@@ -56,6 +57,9 @@ public final class Console implements Site {
             visit.readForm();
             if (!visit.isLoggedIn() && route.filter(it -> !it.isOpen()).isPresent()) {
                 return LoginPage.required(visit);
+            }
+            if (visit.owesPassword() && route.filter(NewPasswordPage::comesBefore).isPresent()) {
+                return NewPasswordPage.required(visit);
             }
             return route.map(it -> follow(it, visit))
                     .orElseGet(() -> failed(visit, Failure.of(404, "error.no-page")));

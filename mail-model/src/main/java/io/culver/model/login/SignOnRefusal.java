@@ -20,6 +20,7 @@ public enum SignOnRefusal {
     INVALID_TOKEN("The ID token is not valid"),
     OTHER_USER("The provider returns the claims of another user"),
     NOT_FRESH("The provider has not authenticated the user again"),
+    LOCKED_OUT("The provider has not authenticated the user since the lock-out"),
     WEAK("The token has none of the required values of"),
     NO_NAME("The token has no claim"),
     INVALID_NAME("The claim"),

@@ -70,6 +70,9 @@ public final class Access {
         if (caller.isOperator() || description.right() == Right.LOGIN) {
             return;
         }
+        if (caller.owesPassword() && !description.forNewPassword()) {
+            throw denied("a new password is demanded: change it first");
+        }
         requireAnyUse(description, caller);
         if (caller.isByLink()
                 && description.users()

@@ -1,5 +1,6 @@
 package io.culver.node.access;
 
+import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
 import static io.culver.storage.catalogue.Fate.Pack.DROPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
@@ -56,8 +57,23 @@ public final class AccessSections {
                     Bound.readByName("N / 4,096"),
                     Fate.ofAccount(LOCAL, DROPPED, Erasure.WITH_MAIL));
 
+    /** A standby of 0.4 accepts these sections because they begin with {@code journal-}. */
+    static final Section DEMANDS =
+            new Section(
+                    "journal-demands-XYZ",
+                    Section.ACCOUNT_ID,
+                    "since when a new password or authentication is demanded",
+                    Bound.readByName("N / 4,096"),
+                    Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL));
+
     public static final List<Section> ALL =
-            List.of(ADMINISTRATORS, LINKED_ACCOUNTS, ADMINISTRATORS_OF, CONSOLE, LOGIN_LINKS);
+            List.of(
+                    ADMINISTRATORS,
+                    LINKED_ACCOUNTS,
+                    ADMINISTRATORS_OF,
+                    CONSOLE,
+                    LOGIN_LINKS,
+                    DEMANDS);
 
     private AccessSections() {}
 }

@@ -35,6 +35,7 @@ public record AccessTopic(
         PasswordCheck passwordCheck,
         AccessTrail trail,
         LoginLinks links,
+        LoginDemands demands,
         SecondFactors secondFactors,
         Optional<CodeFlow> codeFlow,
         ConsoleConfig config,
@@ -82,21 +83,19 @@ public record AccessTopic(
         var administrators =
                 new Administrators(store.registry(), core.node().peers(), clock, random);
         var logins = new ConsoleLogins(store.registry(), store.grants(), clock, random);
-
         var links = new LoginLinks(store.registry(), clock, random);
+        var demands = new LoginDemands(store.registry(), clock);
         var callers =
                 new Callers(
                         administrators,
                         logins,
+                        demands,
                         store.directory(),
                         accounts.forms(),
                         accounts.caches()::isSuspended,
                         config.needsSecondFactor());
         var dismissals = new Dismissals(administrators, logins, events);
         var appointments = new Appointments(administrators, dismissals, accounts.forms());
-        events.receiverOwners().askAt(new OwnerRights(administrators, callers));
-        accounts.domains().watch(appointments);
-
         var topic =
                 new AccessTopic(
                         new Access(
@@ -118,6 +117,7 @@ public record AccessTopic(
                                 accounts.loginHistory()),
                         trail,
                         links,
+                        demands,
                         accounts.secondFactors(),
                         accounts.authenticator().codeFlow(),
                         config,
@@ -125,8 +125,17 @@ public record AccessTopic(
                         core.node().peers(),
                         core.copy(),
                         clock);
-        accounts.accounts().onAccessChange(topic::accessChanged);
+        topic.hookInto(accounts);
         return topic;
+    }
+
+    private void hookInto(AccountService accounts) {
+        events.receiverOwners().askAt(new OwnerRights(administrators, callers));
+        accounts.domains().watch(appointments);
+        accounts.accounts().onAccessChange(this::accessChanged);
+        if (authenticatesAnew()) {
+            accounts.authenticator().guardSignOns(demands::checkSignOn);
+        }
     }
 
     private void accessChanged(AccountId account, AccessChange change) {
@@ -154,6 +163,11 @@ public record AccessTopic(
     CodeFlow requireCodeFlow() {
         return codeFlow.orElseThrow(
                 () -> new MailException(MailError.CANNOT, "culver.console.client-id is not set"));
+    }
+
+    /** Whether there is a single sign-on of which a new authentication can be demanded. */
+    public boolean authenticatesAnew() {
+        return codeFlow.filter(CodeFlow::authenticatesAnew).isPresent();
     }
 
     public OwnPassword ownPassword() {

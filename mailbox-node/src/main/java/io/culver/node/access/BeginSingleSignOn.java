@@ -10,6 +10,7 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
+import java.util.Optional;
 
 /** Fails with {@code UNAVAILABLE} if the provider is away. */
 @Description(
@@ -20,7 +21,8 @@ import io.culver.node.api.Right;
         isForConsole = true,
         text = "Returns where a browser logs in at the OpenID provider.")
 public record BeginSingleSignOn(
-        @Argument(text = "Whether the provider must authenticate the user again.") boolean anew)
+        @Argument(text = "Whether the provider must authenticate the user again.") boolean anew,
+        @Argument(text = "How many seconds ago it may have done so last.") Optional<Integer> maxAge)
         implements Operation<AccessTopic, BeginSingleSignOn.Begun> {
     /** The browser keeps the verifier until it returns. */
     public record Begun(String address, Secret verifier) {}
@@ -34,7 +36,7 @@ public record BeginSingleSignOn(
     public Begun run(Call<AccessTopic> on) {
         String verifier = CodeFlow.newVerifier();
         return new Begun(
-                on.topic().requireCodeFlow().begin(verifier, anew).toASCIIString(),
+                on.topic().requireCodeFlow().begin(verifier, anew, maxAge).toASCIIString(),
                 Secret.of(verifier));
     }
 

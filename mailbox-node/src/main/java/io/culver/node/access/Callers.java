@@ -23,6 +23,7 @@ public final class Callers {
 
     private final Administrators administrators;
     private final ConsoleLogins logins;
+    private final LoginDemands demands;
     private final AccountDirectory directory;
     private final NameForms forms;
     private final Predicate<LoginName> isSuspended;
@@ -33,6 +34,7 @@ public final class Callers {
     Callers(
             Administrators administrators,
             ConsoleLogins logins,
+            LoginDemands demands,
             AccountDirectory directory,
             NameForms forms,
             Predicate<LoginName> isSuspended,
@@ -42,6 +44,7 @@ public final class Callers {
         this.needsFactor = needsFactor;
         this.administrators = administrators;
         this.logins = logins;
+        this.demands = demands;
         this.directory = directory;
     }
 
@@ -69,9 +72,15 @@ public final class Callers {
                 user(key)
                         .filter(it -> !logins.wasEnded(login, it.account()))
                         .orElseThrow(ConsoleLogins::ended);
-        if (login.credential().equals(LoginLinks.CREDENTIAL)) {
-            return byLink(login, user);
-        }
+        Caller caller =
+                login.credential().equals(LoginLinks.CREDENTIAL)
+                        ? byLink(login, user)
+                        : byOwnLogin(login, user, client);
+        return demands.passwordOf(user).isPresent() ? caller.owingPassword() : caller;
+    }
+
+    private Caller byOwnLogin(
+            ConsoleLogins.Login login, DirectoryEntry user, Optional<InetSocketAddress> client) {
         boolean mayAdminister =
                 !needsFactor || login.way().filter(ConsoleLogins.Way::secondFactor).isPresent();
         Caller caller = of(user.login(), user.account(), it -> mayAdminister && it.admits(client));

@@ -8,7 +8,10 @@ import java.util.Optional;
  *
  * @param address at which users reach it
  * @param needsSecondFactor whether administrators have their rights only after a login with one
+ * @param passwordHelp where users turn after a forgotten password
  */
-public record ConsoleConfig(Optional<URI> address, boolean needsSecondFactor) {
-    public static final ConsoleConfig STANDARD = new ConsoleConfig(Optional.empty(), false);
+public record ConsoleConfig(
+        Optional<URI> address, boolean needsSecondFactor, Optional<String> passwordHelp) {
+    public static final ConsoleConfig STANDARD =
+            new ConsoleConfig(Optional.empty(), false, Optional.empty());
 }

@@ -5,6 +5,7 @@ import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.model.login.Identity;
+import io.culver.model.login.SignOnRefusal;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -17,6 +18,8 @@ import io.culver.proto.log.AuditLine;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Fails with {@code AUTHENTICATION_FAILED}, or with {@code UNAVAILABLE} if the provider is away.
@@ -33,6 +36,8 @@ public record EndSingleSignOn(
         @Argument(text = "What the browser has kept.") Secret verifier,
         @Argument(text = "As at the beginning.") boolean anew)
         implements Operation<AccessTopic, LogIn.LoggedIn> {
+    private static final Pattern MAX_AGE = Pattern.compile("max_age=([0-9]{1,9})");
+
     @Override
     public Audit audit() {
         return Audit.of("log-in-by-single-sign-on");
@@ -62,6 +67,25 @@ public record EndSingleSignOn(
             log(on.caller().address(), refusal);
             throw refusal;
         }
+    }
+
+    static MailException tooOld(Optional<Instant> authenticated, long maxAge) {
+        return SignOnRefusal.LOCKED_OUT.because(
+                "needs max_age=%s, and auth_time is %s"
+                        .formatted(maxAge, authenticated.map(Instant::toString).orElse("missing")));
+    }
+
+    /** With which a refused login can begin again, if only its authentication was too old. */
+    public static Optional<Integer> maxAgeAfter(MailException refusal) {
+        Matcher age = MAX_AGE.matcher(String.valueOf(refusal.getMessage()));
+        return SignOnRefusal.of(refusal).equals(Optional.of(SignOnRefusal.LOCKED_OUT)) && age.find()
+                ? Optional.of(Integer.valueOf(age.group(1)))
+                : Optional.empty();
+    }
+
+    /** Whether the provider returns this state for the login with that verifier. */
+    public static boolean isStateOf(String verifier, String state) {
+        return CodeFlow.isStateOf(verifier, state);
     }
 
     /** Logs the details of a refusal, of which the page shows only the cause. */

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
         name = "caller show",
         right = Right.TOKEN,
         reads = true,
+        forNewPassword = true,
         limitsItself = true,
         text = "Shows who calls, with their rights and domains.")
 public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
@@ -32,6 +33,7 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
      * @param proof of a user
      * @param withheld whether the user is an administrator, but not with this login
      * @param byLink whether the user has come by a login link
+     * @param owesPassword whether the user must choose a new password before anything else
      */
     public record Shown(
             Optional<LoginName> name,
@@ -41,7 +43,8 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
             boolean readOnly,
             Optional<Caller.Proof> proof,
             boolean withheld,
-            boolean byLink) {}
+            boolean byLink,
+            boolean owesPassword) {}
 
     @Override
     public Audit audit() {
@@ -64,8 +67,10 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
                 caller.isReadOnly(),
                 caller.account().map(_ -> caller.proof()),
                 !caller.isAdministrator()
+                        && !caller.owesPassword()
                         && caller.account().flatMap(on.topic().administrators()::of).isPresent(),
-                caller.isByLink());
+                caller.isByLink(),
+                caller.owesPassword());
     }
 
     @Override

@@ -13,6 +13,8 @@ import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.mailbox.watch.FrontEndSessions;
 import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
+import io.culver.node.access.ConsoleLogins;
+import io.culver.node.access.LoginDemands;
 import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Commands;
 import io.culver.node.api.StoredFiles;
@@ -46,6 +48,8 @@ public record AccountTopic(
         Executor threads,
         Access access,
         OwnPassword ownPassword,
+        ConsoleLogins logins,
+        LoginDemands demands,
         MailExpiry expiry,
         StoredFiles files,
         StoredSources sources,
@@ -62,6 +66,7 @@ public record AccountTopic(
                             AddAccounts.class,
                             ChangeAlias.class,
                             ChangeNameForm.class,
+                            ChangeOwnPassword.class,
                             ChangeQuota.class,
                             ChangeRetention.class,
                             DeleteAccount.class,
@@ -103,6 +108,8 @@ public record AccountTopic(
                 core.threads(),
                 access.access(),
                 access.ownPassword(),
+                access.logins(),
+                access.demands(),
                 expiry,
                 transfers.files(),
                 transfers.sources(),

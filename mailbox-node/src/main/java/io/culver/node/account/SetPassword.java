@@ -35,6 +35,7 @@ import java.util.function.Function;
         task = true,
         reportsProgress = true,
         byLink = true,
+        forNewPassword = true,
         text = {
             "Changes an account's password, or with --from those of all accounts of a file.",
             "The file is as for add. Only its names, passwords and hashes are used."
@@ -134,9 +135,12 @@ public record SetPassword(
         if (from.isEmpty()) {
             DirectoryEntry entry = on.accounts().names().entry(account.orElseThrow());
             if (on.caller().owns(entry.account()) || presentPassword.isPresent()) {
-                requirePresentPassword(entry, on);
+                // A panel may pass on what its user has typed, and then relies on the checks, too.
+                ChosenPassword.check(on, entry, password, presentPassword).store();
+            } else {
+                on.accounts()
+                        .setPassword(entry.login(), Selection.credential(password, hash, none));
             }
-            on.accounts().setPassword(entry.login(), Selection.credential(password, hash, none));
 
             return new Changed(1, Optional.empty());
         }
@@ -160,20 +164,6 @@ public record SetPassword(
                         domain,
                         passwords,
                         it -> progress.accept(result.apply(it))));
-    }
-
-    /** A panel may pass on what its user has typed, and then relies on this check, too. */
-    private void requirePresentPassword(DirectoryEntry entry, Call<AccountTopic> on) {
-        if (!entry.hasPassword()) { // a password here would outlast the user's end in LDAP
-            throw new MailException(
-                    MailError.CANNOT,
-                    "another system has the password of this account: change it there");
-        }
-        if (password.isEmpty()) {
-            throw new MailException(MailError.INVALID, "arguments.password: missing");
-        }
-        on.topic().passwordRules().check(password.get(), entry);
-        on.topic().ownPassword().check(on.caller(), entry, presentPassword);
     }
 
     @Override

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
         name = "account show",
         right = Right.LOOKUP,
         reads = true,
+        forNewPassword = true,
         users = true,
         json = true,
         units = true,

@@ -18,6 +18,7 @@ import java.util.Set;
  * @param address of the client
  * @param proof what the user must do for a change that gives lasting access
  * @param isByLink whether a login link has let them in, so that they may not be the user
+ * @param owesPassword whether they must choose a new password before anything else
  */
 public record Caller(
         String key,
@@ -28,7 +29,8 @@ public record Caller(
         boolean isReadOnly,
         Optional<InetSocketAddress> address,
         Proof proof,
-        boolean isByLink) {
+        boolean isByLink,
+        boolean owesPassword) {
     /** How a user shows that it is still they who sit at the browser. */
     public enum Proof {
         PASSWORD,
@@ -73,7 +75,17 @@ public record Caller(
             Set<DomainName> domains,
             boolean isReadOnly,
             Optional<InetSocketAddress> address) {
-        this(key, name, account, rights, domains, isReadOnly, address, Proof.PASSWORD, false);
+        this(
+                key,
+                name,
+                account,
+                rights,
+                domains,
+                isReadOnly,
+                address,
+                Proof.PASSWORD,
+                false,
+                false);
     }
 
     public boolean isOperator() {
@@ -98,15 +110,50 @@ public record Caller(
     }
 
     public Caller at(Optional<InetSocketAddress> client) {
-        return new Caller(key, name, account, rights, domains, isReadOnly, client, proof, isByLink);
+        return new Caller(
+                key,
+                name,
+                account,
+                rights,
+                domains,
+                isReadOnly,
+                client,
+                proof,
+                isByLink,
+                owesPassword);
     }
 
     public Caller with(Proof needed) {
         return new Caller(
-                key, name, account, rights, domains, isReadOnly, address, needed, isByLink);
+                key,
+                name,
+                account,
+                rights,
+                domains,
+                isReadOnly,
+                address,
+                needed,
+                isByLink,
+                owesPassword);
     }
 
     public Caller byLink() {
-        return new Caller(key, name, account, rights, domains, isReadOnly, address, proof, true);
+        return new Caller(
+                key,
+                name,
+                account,
+                rights,
+                domains,
+                isReadOnly,
+                address,
+                proof,
+                true,
+                owesPassword);
+    }
+
+    /** This user until they have a new password: without the rights of an administrator. */
+    public Caller owingPassword() {
+        Set<Right> own = Set.of(Right.LOGIN, Right.TOKEN);
+        return new Caller(key, name, account, own, Set.of(), false, address, proof, isByLink, true);
     }
 }

@@ -45,6 +45,12 @@ public @interface Description {
     boolean byLink() default false;
 
     /**
+     * Whether a user needs it to change their password. One of whom that is demanded may call
+     * nothing else.
+     */
+    boolean forNewPassword() default false;
+
+    /**
      * Whether this change cannot let anybody into the account. Then all who could dismiss a
      * domain's support may apply it to the support's account.
      */

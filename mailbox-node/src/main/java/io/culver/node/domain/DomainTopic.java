@@ -21,6 +21,7 @@ import io.culver.node.record.DeclaredRows;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Domains with their limits. */
 public record DomainTopic(
@@ -35,7 +36,8 @@ public record DomainTopic(
         DomainAudit audit,
         StoredFiles files,
         StoreCopy copy,
-        boolean hasSingleSignOn)
+        boolean hasSingleSignOn,
+        Optional<String> passwordHelp)
         implements Topic {
     /** How soon a node notices that it has become the one that deletes old lines. */
     private static final Duration BETWEEN_CHECKS = Duration.ofMinutes(5);
@@ -82,7 +84,8 @@ public record DomainTopic(
                 new DomainAudit(registry, core.accounts().domains(), core.node().clock()),
                 files,
                 core.copy(),
-                access.codeFlow().isPresent());
+                access.codeFlow().isPresent(),
+                access.config().passwordHelp());
     }
 
     @Override

@@ -24,8 +24,12 @@ public record ShowLook(
         implements Operation<DomainTopic, ShowLook.Look> {
 
     public record Look(
-            Optional<Brands.Brand> brand, Optional<Brands.Logo> logo, boolean singleSignOn) {
-        public static final Look PLAIN = new Look(Optional.empty(), Optional.empty(), false);
+            Optional<Brands.Brand> brand,
+            Optional<Brands.Logo> logo,
+            boolean singleSignOn,
+            Optional<String> passwordHelp) {
+        public static final Look PLAIN =
+                new Look(Optional.empty(), Optional.empty(), false, Optional.empty());
     }
 
     @Override
@@ -43,7 +47,8 @@ public record ShowLook(
         return new Look(
                 brand,
                 brand.filter(_ -> withLogo).flatMap(it -> brands.logo(it.domain())),
-                on.topic().hasSingleSignOn());
+                on.topic().hasSingleSignOn(),
+                on.topic().passwordHelp());
     }
 
     @Override

@@ -13,7 +13,10 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** As {@link EndSessions}, but the caller's own login to the console continues. */
+/**
+ * As {@link EndSessions}, but the caller's own login to the console continues, and single sign-on
+ * needs a new authentication afterwards.
+ */
 @Description(
         name = "console lock-out",
         right = Right.SESSIONS,
@@ -37,6 +40,10 @@ public record LockOutOthers(
     @Override
     public Ended run(Call<LoginTopic> on) {
         AccountId id = on.accounts().find(account);
+        // First, so that no single sign-on fits between the two steps.
+        if (on.topic().authenticatesAnew()) {
+            on.topic().demands().demandSignOn(id, true);
+        }
         var silent = new AtomicInteger();
         var all = new SessionFilter.OfAccount(id);
         Runnable ending = () -> silent.set(on.topic().revoked().end(all).silentFrontEnds());

@@ -8,9 +8,11 @@ import io.culver.accounts.session.OpenSessions;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.accounts.throttle.HeldLogins;
 import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.peer.Peers;
 import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.access.ConsoleLogins;
+import io.culver.node.access.LoginDemands;
 import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
@@ -30,7 +32,10 @@ public record LoginTopic(
         Clock clock,
         Access access,
         ConsoleLogins logins,
-        OwnPassword ownPassword)
+        OwnPassword ownPassword,
+        LoginDemands demands,
+        boolean authenticatesAnew,
+        Peers peers)
         implements Topic {
     public static final Commands<LoginTopic> COMMANDS =
             new Commands<>(
@@ -38,6 +43,9 @@ public record LoginTopic(
                             AddAppPassword.class,
                             BeginSecondFactor.class,
                             ConfirmSecondFactor.class,
+                            DemandPassword.class,
+                            DemandSignOn.class,
+                            ShowDemands.class,
                             EndSessions.class,
                             ListAppPasswords.class,
                             ListHeldLogins.class,
@@ -53,13 +61,16 @@ public record LoginTopic(
                             ShowSecondFactor.class),
                     Map.of(
                             "account app-password",
-                                    "Adds, lists and revokes app passwords: one for each program or device of a user.%n"
-                                            + "They work like the account's password, also if it needs a second factor.",
+                            "Adds, lists and revokes app passwords: one for each program or device of a user.%n"
+                                    + "They work like the account's password, also if it needs a second factor.",
+                            "account demand",
+                            "Sets and shows what a user must do at the next login to the console.",
                             "limit",
-                                    "Shows who must wait because of wrong passwords, and releases them.",
+                            "Shows who must wait because of wrong passwords, and releases them.",
                             "second-factor",
-                                    "Sets up one-time codes in two steps, so that nobody is locked out.",
-                            "session", "Lists and ends the sessions at all front ends."));
+                            "Sets up one-time codes in two steps, so that nobody is locked out.",
+                            "session",
+                            "Lists and ends the sessions at all front ends."));
 
     public static LoginTopic of(MailboxService core, AccessTopic access) {
 
@@ -74,6 +85,9 @@ public record LoginTopic(
                 core.node().clock(),
                 access.access(),
                 access.logins(),
-                access.ownPassword());
+                access.ownPassword(),
+                access.demands(),
+                access.authenticatesAnew(),
+                core.node().peers());
     }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
         name = "second-factor show",
         right = Right.SESSIONS,
         reads = true,
+        forNewPassword = true,
         users = true,
         text = "Shows whether the account's password needs a second factor.")
 public record ShowSecondFactor(

@@ -47,6 +47,7 @@ class CallersTest {
             new Callers(
                     administrators,
                     logins,
+                    new LoginDemands(store.registry(), clock),
                     store.directory(),
                     new NameForms(""),
                     _ -> false,

@@ -20,7 +20,8 @@ public record ConsoleSettings(
         @Property(name = "culver.console.client-id") String clientId,
         @Property(name = "culver.console.client-secret-file") String clientSecretFile,
         @Property(name = "culver.console.scope") String scope,
-        @Property(name = "culver.console.accept-provider-session") boolean acceptProviderSession) {
+        @Property(name = "culver.console.accept-provider-session") boolean acceptProviderSession,
+        @Property(name = "culver.console.password-help") String passwordHelp) {
     public Optional<URI> checkedAddress() {
         if (!address.matches(
                 "(https://[-a-zA-Z0-9.]+|http://(localhost|127\\.0\\.0\\.1))(:[0-9]{1,5})?/?|")) {
@@ -33,7 +34,16 @@ public record ConsoleSettings(
     }
 
     public ConsoleConfig config() {
-        return new ConsoleConfig(checkedAddress(), administratorsNeedSecondFactor);
+        if (!passwordHelp.matches("((https://|mailto:|tel:)[!-~]{1,500})?")) {
+            throw new ConfigurationException(
+                    "culver.console.password-help is "
+                            + passwordHelp
+                            + ": give an address that begins with https://, mailto: or tel:");
+        }
+        return new ConsoleConfig(
+                checkedAddress(),
+                administratorsNeedSecondFactor,
+                Optional.of(passwordHelp).filter(it -> !it.isEmpty()));
     }
 
     public Optional<NoticeConfig> notices() {

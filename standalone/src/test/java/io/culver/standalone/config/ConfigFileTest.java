@@ -62,7 +62,7 @@ class ConfigFileTest {
               http: {enabled: true, address: ha, port: 443, certificate: hc, key: hk, trusted-proxies: tp, calls-per-second: 5, private-targets: pt,
                 shortest-retention: 1d, longest-retention: 2d}
               console: {address: ca, notice-from: 3, notice-language: de, administrators-need-second-factor: true, client-id: ci,
-                client-secret-file: cf, scope: cs, accept-provider-session: true}
+                client-secret-file: cf, scope: cs, accept-provider-session: true, password-help: ph}
               jmap: {enabled: true, port: 444, url: ju, trusted-proxies: jp, connections: 5, connections-per-address: 6, recipients-per-hour: 7}
               pop3: {enabled: true, port: 110, tls-port: 995, uidl-format: "%u", hide-keyword: h, mark-seen: true}
               names: {separator: ".", prefix: INBOX., utf8: false, other-users: user., shared: public, explicit-inbox: false}
@@ -300,7 +300,7 @@ class ConfigFileTest {
                         Duration.ofDays(2)),
                 settings.http());
         assertEquals(
-                new ConsoleSettings("ca", 3, "de", true, "ci", "cf", "cs", true),
+                new ConsoleSettings("ca", 3, "de", true, "ci", "cf", "cs", true, "ph"),
                 settings.console());
         assertEquals(new JmapSettings(true, 444, "ju", "jp", 5, 6, 7), settings.jmap());
         assertEquals(new Pop3Settings(true, 110, 995, "%u", "h", true), settings.pop3());

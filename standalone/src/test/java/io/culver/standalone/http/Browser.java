@@ -104,4 +104,16 @@ final class Browser {
         String text = text(page.body());
         Stream.of(words).forEach(it -> assertTrue(text.contains(it), it + " in " + text));
     }
+
+    /** The value of the check box whose label has these words. */
+    static String box(Answer page, String words) {
+        return Pattern.compile("(?s)name=\"ticked\" value=\"([^\"]*)\"(.*?)</label>")
+                .matcher(page.body())
+                .results()
+                .filter(it -> text(it.group(2)).contains(words))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(words + " in " + text(page.body())))
+                .group(1)
+                .replace("&amp;", "&");
+    }
 }

@@ -194,6 +194,7 @@ final class MarkedAccount {
                 .ok();
         call("account pack", "account", NAME);
         api.run(new MakeLoginLink(new LoginName(NAME)));
+        call("account demand password", "account", NAME, "state", "on");
         call("support add", "domain", DOMAIN, "account", NAME);
     }
 

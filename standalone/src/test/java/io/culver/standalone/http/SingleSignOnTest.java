@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +35,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Providers that behave as the documentation of Entra ID, Google and Okta says. */
@@ -281,7 +284,106 @@ class SingleSignOnTest {
             assertEquals(403, addAppPassword(browser).status());
             assertEquals(200, browser.get("/login/sso", "anew", "yes").status());
             assertSays(addAppPassword(browser), "This is the password for");
+
+            assertSays(browser.get("/safety/lock-out/access"), "cannot be made to ask");
+            assertSays(browser.post("/safety/lock-out"), "cannot be made to ask");
+            assertEquals(200, new Browser(lenient, provider::follow).get("/login/sso").status());
         }
+    }
+
+    @Test
+    void afterALockOutOnlyALaterAuthenticationCounts() {
+        String cy = add("cy@example.org", "*");
+        long before = Clock.systemUTC().instant().getEpochSecond();
+        provider.claims = verified(cy, "auth_time", before);
+        List<String> visited = new ArrayList<>();
+        var intruder =
+                new Browser(
+                        api,
+                        address -> {
+                            visited.add(address);
+                            return provider.follow(address);
+                        });
+        var own = new Browser(api, provider::follow);
+        intruder.get("/login/sso");
+        own.get("/login/sso");
+        assertSays(own.get("/safety/lock-out"), "kept by the service for single sign-on");
+        assertSays(own.post("/safety/lock-out"), "must log in anew at that service");
+
+        // This provider ignores max_age, as if the intruder had removed it.
+        visited.clear();
+        assertSays(intruder.get("/login/sso"), "has not confirmed one", "Log in anew");
+        assertEquals(
+                List.of(false, true), visited.stream().map(it -> it.contains("max_age=")).toList());
+        assertSays(intruder.get("/login/sso", "anew", "yes"), "has not confirmed one");
+
+        provider.claims =
+                verified(cy, "auth_time", Clock.systemUTC().instant().getEpochSecond() + 1);
+        assertEquals(200, signOn().status());
+        api.call(root, "account rename", "account", cy, "newName", "cyd@example.org").ok();
+        provider.claims = verified("cyd@example.org", "auth_time", before);
+        assertEquals(403, intruder.get("/login/sso").status());
+        assertFalse(intruder.isLoggedIn());
+    }
+
+    @Test
+    void aProviderIsAskedForTheTimeThatItHasLeftOut() {
+        String dee = add("dee@example.org", "*");
+        api.call(root, "account demand sign-on", "account", dee, "state", "on").ok();
+        long later = Clock.systemUTC().instant().getEpochSecond() + 1;
+        var browser =
+                new Browser(
+                        api,
+                        address -> {
+                            provider.claims =
+                                    address.contains("max_age=")
+                                            ? verified(dee, "auth_time", later)
+                                            : verified(dee);
+                            return provider.follow(address);
+                        });
+        assertTrue(browser.get("/login/sso", "next", "/filters").body().contains("url=/filters"));
+
+        provider.claims = verified(dee);
+        assertRefused(403, "the service cannot confirm it", "auth_time is missing");
+        browser.post("/login/token", "token", root);
+        browser.post(Browser.form(browser.get("/security", "account", dee), "Accept earlier ones"));
+        assertEquals(200, signOn().status());
+    }
+
+    @Test
+    void aProviderThatHasJustStoppedGetsNoBrowser() {
+        assertEquals(200, signOn().status());
+        reply("/.well-known/openid-configuration", 503, Map.of());
+        Answer page = signOn();
+        assertEquals(503, page.status());
+        assertSays(page, "does not answer", "Login name");
+        reply("/.well-known/openid-configuration", 429, Map.of());
+        assertEquals(200, signOn().status());
+    }
+
+    /** Long addresses fill the cookie sooner. */
+    @ParameterizedTest
+    @CsvSource({"1, 8", "1900, 2"})
+    void theLatestTabsEachEndTheirOwnLogin(int queryLength, int kept) {
+        List<String> returns = new ArrayList<>();
+        var browser =
+                new Browser(
+                        api,
+                        address -> {
+                            returns.add(provider.follow(address));
+                            return "/login";
+                        });
+        String next = "/timeline?q=" + "x".repeat(queryLength);
+        for (int tab = 0; tab <= kept; tab++) {
+            browser.get("/login/sso", "next", next + tab);
+        }
+
+        assertSays(browser.get(returns.getFirst()), "not begun in this browser");
+        for (int tab = 1; tab <= kept; tab++) {
+            assertTrue(browser.get(returns.get(tab)).body().contains("url=" + next + tab));
+            assertEquals(403, browser.get(returns.get(tab)).status());
+        }
+        assertTrue(browser.isLoggedIn());
     }
 
     private static Answer addAppPassword(Browser browser) {

@@ -43,6 +43,7 @@ import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,11 +112,20 @@ public final class CodeFlow implements LoginMethod {
     }
 
     /**
+     * Whether the provider can be made to authenticate a user again, as far as the settings show.
+     */
+    public boolean authenticatesAnew() {
+        return !client.acceptsSession && !config.issuer().equals(GOOGLE);
+    }
+
+    /**
      * Where the browser logs in. Fails with {@code UNAVAILABLE}.
      *
      * @param isAnew whether the provider must authenticate the user again
+     * @param maxAge in seconds; it must do so if the last authentication is older
      */
-    public URI begin(String verifier, boolean isAnew) {
+    public URI begin(String verifier, boolean isAnew, Optional<Integer> maxAge) {
+        metadata.requireReachable();
         var scope = new Scope("openid");
         client.scopes.forEach(scope::add);
         var request =
@@ -127,6 +137,7 @@ public final class CodeFlow implements LoginMethod {
         if (!config.contexts().isEmpty()) {
             request.acrValues(config.contexts().stream().map(ACR::new).toList());
         }
+        maxAge.ifPresent(request::maxAge);
         if (isAnew && config.issuer().equals(GOOGLE)) {
             request.prompt(Prompt.Type.SELECT_ACCOUNT);
         } else if (isAnew) {
@@ -149,8 +160,7 @@ public final class CodeFlow implements LoginMethod {
      */
     public static Credential credential(
             Secret code, String state, String verifier, boolean isAnew) {
-        if (!verifier.matches("[\\w-]{43}")
-                || !state(verifier).equals(state)
+        if (!isStateOf(verifier, state)
                 || new String(code.reveal(), StandardCharsets.UTF_8).isBlank()) {
             throw SignOnRefusal.NOT_BEGUN.refusal();
         }
@@ -158,6 +168,10 @@ public final class CodeFlow implements LoginMethod {
                 METHOD,
                 Optional.empty(),
                 List.of(code, Secret.of(verifier), Secret.of(String.valueOf(isAnew))));
+    }
+
+    public static boolean isStateOf(String verifier, String state) {
+        return verifier.matches("[\\w-]{43}") && state(verifier).equals(state);
     }
 
     /** The same refusal, with the user whom it concerns: the console's log has no other name. */
@@ -184,7 +198,8 @@ public final class CodeFlow implements LoginMethod {
             if (isAnew && !client.acceptsSession) {
                 requireFresh(claims);
             }
-            return users.ofIdToken(claims, issued.getAccessToken().getValue());
+            return users.ofIdToken(claims, issued.getAccessToken().getValue())
+                    .authenticatedAt(authenticated(claims));
         } catch (MailException refusal) {
             Optional<String> name = users.rules().name(List.of(claims.getClaims()));
             throw naming(name.orElseGet(claims::getSubject), refusal);
@@ -211,12 +226,21 @@ public final class CodeFlow implements LoginMethod {
         return lacksScheme ? new Issuer(GOOGLE.getHost()) : new Issuer(issuer);
     }
 
+    private static Optional<Instant> authenticated(JWTClaimsSet claims) {
+        return claims.getClaim("auth_time") instanceof Number time
+                ? Optional.of(
+                        Instant.ofEpochSecond(
+                                Math.clamp(time.longValue(), 0, Instant.MAX.getEpochSecond())))
+                : Optional.empty();
+    }
+
     private void requireFresh(JWTClaimsSet claims) {
         String remedy = "; see culver.console.accept-provider-session";
-        if (!(claims.getClaim("auth_time") instanceof Number time)) {
+        Optional<Instant> time = authenticated(claims);
+        if (time.isEmpty()) {
             throw SignOnRefusal.NOT_FRESH.because("the ID token has no auth_time" + remedy);
         }
-        if (time.longValue() < clock.instant().minus(ANEW).getEpochSecond()) {
+        if (time.get().isBefore(clock.instant().minus(ANEW))) {
             throw SignOnRefusal.NOT_FRESH.because("the ID token has an old auth_time" + remedy);
         }
     }

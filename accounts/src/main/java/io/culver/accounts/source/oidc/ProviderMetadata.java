@@ -40,7 +40,7 @@ final class ProviderMetadata implements JWKSource<SecurityContext> {
     private final ProviderRequests requests;
     private final Clock clock;
     private final Outage outage;
-    private final Semaphore reading = new Semaphore(1);
+    private final Semaphore reading = new Semaphore(1, true);
     private volatile Published last = NOTHING;
 
     ProviderMetadata(URI issuer, ProviderRequests requests, Clock clock, Outage outage) {
@@ -82,6 +82,27 @@ final class ProviderMetadata implements JWKSource<SecurityContext> {
             throw published.failure().get().refusal();
         }
         throw new WrongResponse("The metadata of " + issuer + " has no " + name);
+    }
+
+    /**
+     * Fails with {@code UNAVAILABLE} unless the provider responds now. Simultaneous callers share
+     * one attempt, so that strangers cause one request at a time.
+     */
+    void requireReachable() {
+        Published known = last;
+        reading.acquireUninterruptibly();
+        Published newest = last;
+        if (newest.tried().equals(known.tried())) {
+            newest = replace();
+        } else {
+            reading.release();
+        }
+        // Despite another error, such as a rate limit, the known endpoints may work.
+        Optional<SignOnRefusal> cause =
+                newest.failure().filter(it -> it != SignOnRefusal.PROVIDER_ERROR);
+        if (cause.isPresent()) {
+            throw cause.get().refusal();
+        }
     }
 
     /** An endpoint that providers need not have. The metadata must have been read. */

@@ -17,6 +17,10 @@ public enum Cookie {
     UPLOAD,
     /** A login at the OpenID provider that has begun. It must come back from that site. */
     SIGN_ON,
+    /** The same of other tabs. */
+    EARLIER_SIGN_ONS,
+    /** Set if the last login in this browser had a one-time code. */
+    CODE,
     LANGUAGE,
     THEME,
     ZONE,
@@ -38,7 +42,7 @@ public enum Cookie {
         String life =
                 value.isEmpty()
                         ? "; Max-Age=0"
-                        : this == LOGIN || this == UPLOAD || this == SIGN_ON
+                        : this == LOGIN || this == UPLOAD || isOfSignOn()
                                 ? ""
                                 : "; Max-Age=" + PREFERENCE_LIFE.toSeconds();
         return response.with(
@@ -47,8 +51,12 @@ public enum Cookie {
                         + "="
                         + value
                         + "; Path=/; HttpOnly; SameSite="
-                        + (this == SIGN_ON ? "Lax" : "Strict")
+                        + (isOfSignOn() ? "Lax" : "Strict")
                         + (request.isSecure() ? "; Secure" : "")
                         + life);
+    }
+
+    private boolean isOfSignOn() {
+        return this == SIGN_ON || this == EARLIER_SIGN_ONS;
     }
 }

@@ -21,6 +21,7 @@ import io.culver.node.api.Right;
 import io.culver.node.domain.ShowLook;
 import io.culver.node.grpc.OperationsClient;
 import io.culver.node.login.ShowSecondFactor;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,6 +131,10 @@ public final class Visit {
         return caller.flatMap(ShowCaller.Shown::proof).orElse(Caller.Proof.PASSWORD);
     }
 
+    public boolean owesPassword() {
+        return caller.filter(ShowCaller.Shown::owesPassword).isPresent();
+    }
+
     public boolean isByLink() {
         return caller.filter(ShowCaller.Shown::byLink).isPresent();
     }
@@ -169,6 +174,18 @@ public final class Visit {
 
     public <R extends Record> R run(Operation<?, R> operation) {
         return client.run(operation);
+    }
+
+    /** Empty if the mailbox node is of an earlier version, which lacks the operation. */
+    public <R extends Record> Optional<R> runIfKnown(Operation<?, R> operation) {
+        try {
+            return Optional.of(run(operation));
+        } catch (RuntimeException e) {
+            if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     /** For logins: a token that has ended would fail the call. */

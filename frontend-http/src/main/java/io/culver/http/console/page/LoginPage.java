@@ -33,6 +33,8 @@ public final class LoginPage {
                     Route.get("/", LoginPage::home),
                     Route.get("/login/logo", LoginPage::logo).open(),
                     Route.get("/login", LoginPage::show).open(),
+                    Route.get("/login/forgotten", visit -> visit.show("forgotten", Map.of()))
+                            .open(),
                     Route.post("/login", LoginPage::logIn, LoginPage::show).open(),
                     Route.post("/login/token", LoginPage::logInByToken, LoginPage::show).open(),
                     Route.post("/logout", LoginPage::logOut, LoginPage::show).open());
@@ -80,12 +82,14 @@ public final class LoginPage {
 
     private static Response logIn(Visit visit) {
         Form form = visit.form();
-        return begin(
-                visit,
-                new LogIn(
-                        Optional.of(form.requiredTyped("name", LoginName::new)),
-                        form.required("password", Secret.class),
-                        form.typed("code", Secret::of)));
+        Response loggedIn =
+                begin(
+                        visit,
+                        new LogIn(
+                                Optional.of(form.requiredTyped("name", LoginName::new)),
+                                form.required("password", Secret.class),
+                                form.typed("code", Secret::of)));
+        return Cookie.CODE.set(form.has("code") ? "yes" : "", visit.request(), loggedIn);
     }
 
     private static Response logInByToken(Visit visit) {

@@ -16,6 +16,8 @@ public final class Pages {
                             PastPage.ROUTES,
                             HistoryPage.ROUTES,
                             SafetyPage.ROUTES,
+                            LockOutPage.ROUTES,
+                            NewPasswordPage.ROUTES,
                             SingleSignOnPage.ROUTES,
                             AttentionPage.ROUTES,
                             ManagePage.ROUTES,

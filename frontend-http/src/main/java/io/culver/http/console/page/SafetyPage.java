@@ -1,22 +1,18 @@
 package io.culver.http.console.page;
 
-import io.culver.http.console.frame.Cookie;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
-import io.culver.model.Secret;
 import io.culver.node.account.ShowAccount;
 import io.culver.node.api.AccountOrSession;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Paged;
-import io.culver.node.api.TextForms;
 import io.culver.node.login.EndSessions;
 import io.culver.node.login.ListAppPasswords;
 import io.culver.node.login.ListLogins;
 import io.culver.node.login.ListSessions;
-import io.culver.node.login.LockOutOthers;
 import io.culver.node.login.RenewRecoveryCodes;
 import io.culver.node.login.RevokeAppPassword;
 import io.culver.node.login.ShowSecondFactor;
@@ -44,7 +40,6 @@ final class SafetyPage {
     static final List<Route> ROUTES =
             List.of(
                     Route.get("/safety", SafetyPage::show),
-                    Route.post("/safety/lock-out", SafetyPage::lockOut, SafetyPage::show),
                     Route.post("/safety/end", SafetyPage::end, SafetyPage::show),
                     Route.post("/safety/recovery-codes", SafetyPage::renewCodes, SafetyPage::show),
                     change(
@@ -97,6 +92,9 @@ final class SafetyPage {
         Map<String, Object> values = new HashMap<>();
         ListLogins.History logins = visit.run(new ListLogins(account));
         values.put("logins", logins);
+        if (visit.form().has("locked") && visit.look().singleSignOn()) {
+            values.put("demands", SecurityPage.demands(visit));
+        }
         values.put("sessions", sessions(visit));
         values.put("factor", visit.run(new ShowSecondFactor(account)));
         values.put("passwords", visit.run(new ListAppPasswords(account)).passwords());
@@ -129,20 +127,6 @@ final class SafetyPage {
     static ListSessions.Listed sessions(Visit visit) {
         return visit.run(
                 new ListSessions(Optional.of(visit.account()), Optional.empty(), Optional.empty()));
-    }
-
-    private static Response lockOut(Visit visit) {
-        LockOutOthers.Ended ended =
-                visit.run(
-                        new LockOutOthers(
-                                visit.account(),
-                                Secret.of(Cookie.LOGIN.in(visit.request()).orElseThrow())));
-        return Cookie.LOGIN.set(
-                TextForms.format(ended.token()),
-                visit.request(),
-                visit.done(
-                        "/safety",
-                        ended.silentFrontEnds() > 0 ? "some-sessions-ended" : "locked-out"));
     }
 
     private static Response end(Visit visit) {

@@ -1,19 +1,21 @@
 package io.culver.http.console.page;
 
-import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Form;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.node.account.SetPassword;
 import io.culver.node.account.ShowAccount;
+import io.culver.node.account.Switch;
 import io.culver.node.api.TextForms;
 import io.culver.node.login.BeginSecondFactor;
 import io.culver.node.login.ConfirmSecondFactor;
+import io.culver.node.login.DemandPassword;
+import io.culver.node.login.DemandSignOn;
 import io.culver.node.login.RemoveSecondFactor;
 import io.culver.node.login.Seed;
+import io.culver.node.login.ShowDemands;
 import io.culver.node.login.ShowSecondFactor;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ final class SecurityPage {
             List.of(
                     Route.get("/security", SecurityPage::show),
                     Route.post("/security/password", SecurityPage::setPassword, SecurityPage::show),
+                    Route.post("/security/demand", SecurityPage::demand, SecurityPage::show),
                     Route.post("/security/begin", SecurityPage::begin, SecurityPage::show),
                     Route.post(
                             "/security/confirm",
@@ -44,26 +47,29 @@ final class SecurityPage {
                 Map.of(
                         "hasPassword",
                         visit.run(new ShowAccount(account)).hasPassword(),
+                        "demands",
+                        demands(visit),
                         "factor",
                         visit.run(new ShowSecondFactor(account))));
     }
 
     private static Response setPassword(Visit visit) {
-        Form form = visit.form();
-        Secret password = form.required("new", Secret.class);
-        if (!form.entered("new").equals(form.entered("repeated"))) {
-            throw Failure.in("repeated", "security.not-repeated").refusal();
-        }
+        return PasswordForm.submit(visit, "/security");
+    }
+
+    /** A node of 0.4 enforces none. */
+    static ShowDemands.Shown demands(Visit visit) {
+        return visit.runIfKnown(new ShowDemands(visit.account()))
+                .orElse(new ShowDemands.Shown(Optional.empty(), Optional.empty(), false));
+    }
+
+    private static Response demand(Visit visit) {
+        Switch state = visit.form().required("state", Switch.class);
         var _ =
-                visit.run(
-                        visit.isOwn()
-                                ? SetPassword.own(
-                                        visit.account(),
-                                        password,
-                                        form.required("present", Secret.class),
-                                        code(form, "code").map(Secret::of))
-                                : SetPassword.of(visit.account(), password));
-        return changed(visit, "password-changed");
+                visit.form().has("sign-on")
+                        ? visit.run(new DemandSignOn(visit.account(), state))
+                        : visit.run(new DemandPassword(visit.account(), state));
+        return visit.done("/security", "saved");
     }
 
     private static Response begin(Visit visit) {

@@ -1,6 +1,5 @@
 package io.culver.http.console.page;
 
-import io.culver.http.console.frame.Cookie;
 import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Form;
 import io.culver.http.console.frame.Route;
@@ -15,20 +14,13 @@ import io.culver.node.access.BeginSingleSignOn;
 import io.culver.node.access.EndSingleSignOn;
 import io.culver.node.access.UseLoginLink;
 import io.culver.node.api.TextForms;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Logins that begin elsewhere: at an OpenID provider, or with a panel's link. */
 final class SingleSignOnPage {
-    /** The verifier, whether the user logs in anew, and the page that they want in Base64. */
-    private static final Pattern BEGUN = Pattern.compile("([\\w-]+)\\.(true|false)\\.([\\w-]+)");
-
     static final List<Route> ROUTES =
             List.of(
                     Route.get("/login/sso", visit -> explained(() -> begin(visit)))
@@ -58,18 +50,23 @@ final class SingleSignOnPage {
     }
 
     private static Response begin(Visit visit) {
-        boolean isAnew = visit.form().has("anew");
-        BeginSingleSignOn.Begun begun = visit.runWithoutToken(new BeginSingleSignOn(isAnew));
-        String next =
-                Base64.getUrlEncoder()
-                        .withoutPadding()
-                        .encodeToString(
-                                LoginPage.next(visit.form().text("next"))
-                                        .getBytes(StandardCharsets.US_ASCII));
-        return Cookie.SIGN_ON.set(
-                TextForms.format(begun.verifier()) + "." + isAnew + "." + next,
-                visit.request(),
-                Response.seeOther(begun.address()));
+        return begin(
+                visit,
+                new BeginSingleSignOn(visit.form().has("anew"), Optional.empty()),
+                LoginPage.next(visit.form().text("next")),
+                BegunSignOns.in(visit.request()));
+    }
+
+    private static Response begin(
+            Visit visit, BeginSingleSignOn login, String next, BegunSignOns others) {
+        BeginSingleSignOn.Begun begun = visit.runWithoutToken(login);
+        var kept =
+                new BegunSignOns.Begun(
+                        TextForms.format(begun.verifier()),
+                        login.anew(),
+                        next,
+                        login.maxAge().isPresent());
+        return others.plus(kept).keep(visit.request(), Response.seeOther(begun.address()));
     }
 
     /**
@@ -78,26 +75,35 @@ final class SingleSignOnPage {
      */
     private static Response end(Visit visit) {
         Form form = visit.form();
-        Matcher begun = BEGUN.matcher(Cookie.SIGN_ON.in(visit.request()).orElse(""));
-        if (!begun.matches()) {
+        BegunSignOns tabs = BegunSignOns.in(visit.request());
+        if (tabs.all().isEmpty()) {
             throw logged(visit, SignOnRefusal.NOT_BEGUN.because("it has no cookie of a login"));
         }
         if (form.has("error") || !form.has("code")) {
             throw logged(visit, providersError(form));
         }
-        String next =
-                new String(
-                        Base64.getUrlDecoder().decode(begun.group(3)), StandardCharsets.US_ASCII);
-        Response page =
-                LoginPage.begin(
-                        visit,
-                        new EndSingleSignOn(
-                                form.required("code", Secret.class),
-                                form.entered("state"),
-                                Secret.of(begun.group(1)),
-                                Boolean.parseBoolean(begun.group(2))),
-                        visit.show("logged-in", Map.of("next", LoginPage.next(Optional.of(next)))));
-        return Cookie.SIGN_ON.set("", visit.request(), page);
+        String state = form.entered("state");
+        BegunSignOns.Begun begun =
+                tabs.withState(state)
+                        .orElseThrow(() -> logged(visit, SignOnRefusal.NOT_BEGUN.refusal()));
+        var login =
+                new EndSingleSignOn(
+                        form.required("code", Secret.class),
+                        state,
+                        Secret.of(begun.verifier()),
+                        begun.isAnew());
+        try {
+            Response page = visit.show("logged-in", Map.of("next", begun.next()));
+            return tabs.minus(begun).keep(visit.request(), LoginPage.begin(visit, login, page));
+        } catch (MailException refusal) {
+            // Only now is it known whose login this is, and that the account had a lock-out.
+            Optional<Integer> maxAge = EndSingleSignOn.maxAgeAfter(refusal);
+            if (maxAge.isEmpty() || begun.isRepeated() || begun.isAnew()) {
+                throw refusal;
+            }
+            return begin(
+                    visit, new BeginSingleSignOn(false, maxAge), begun.next(), tabs.minus(begun));
+        }
     }
 
     /** Anybody can write these fields into a link, so pages never show them. RFC 6749 §4.1.2.1 */
