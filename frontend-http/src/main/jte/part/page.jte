@@ -54,7 +54,7 @@
     </div>
 </header>
 <div class="frame mx-auto px-3 pt-2 pb-3 py-lg-4 d-lg-flex gap-4">
-    @if(v.caller().isPresent())
+    @if(v.caller().isPresent() && !v.owesPassword())
         <nav class="menu" aria-label="${t.text("page.menu")}">
             <div class="d-none d-lg-block">@template.part.menu(v)</div>
             <details class="d-lg-none card p-1 mb-3">
@@ -63,7 +63,7 @@
             </details>
         </nav>
     @endif
-    <main id="main" tabindex="-1" class="flex-grow-1 ${v.caller().isPresent() ? "" : "narrow mx-auto"}">
+    <main id="main" tabindex="-1" class="flex-grow-1 ${v.caller().isPresent() && !v.owesPassword() ? "" : "narrow mx-auto"}">
         @if(v.caller().isPresent() && v.otherAccount().isPresent())
             <p class="details mb-1">${t.name(v.otherAccount().get())}</p>
         @endif
