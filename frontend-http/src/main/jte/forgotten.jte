@@ -9,7 +9,7 @@
         @if(v.look().passwordHelp().isPresent())
             <p><a class="btn btn-primary" href="${v.look().passwordHelp().get()}">${t.text("forgotten.help")}</a></p>
         @endif
-        @if(v.look().singleSignOn())
+        @if(v.look().singleSignOn() && !v.owesPassword())
             <p>${t.text("forgotten.sso")}</p>
             <p><a class="btn btn-outline-primary" href="/login/sso">${t.text("login.sso")}</a></p>
         @endif

@@ -222,7 +222,7 @@ def clean_up_after_an_intruder(_, you):
     you.press("Somebody else was in my account")
     you.press("Continue without a new password")
     you.reads("App password Stranger", "thief@example.net")
-    you.inspect("lock-out")
+    you.inspect()
     you.press("Revoke and end all sessions")
     you.reads("All other sessions have ended")
     you.confirm("Revoke: Stranger")
