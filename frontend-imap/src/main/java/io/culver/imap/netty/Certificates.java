@@ -54,6 +54,7 @@ public final class Certificates implements AutoCloseable {
     private Set<String> skipped = Set.of();
     private volatile CertificateChoice choice;
     private volatile Instant firstEnd = Instant.MAX;
+    private volatile long unusableCount;
 
     /**
      * @param version the version of the files that were read
@@ -88,6 +89,8 @@ public final class Certificates implements AutoCloseable {
         }
         this.choice = choose();
         Gauge.builder("imap_certificate_remaining_seconds", this, Certificates::remaining)
+                .register(meters);
+        Gauge.builder("imap_certificates_unusable", this, it -> (double) it.unusableCount)
                 .register(meters);
         var _ =
                 timer.scheduleWithFixedDelay(
@@ -164,7 +167,16 @@ public final class Certificates implements AutoCloseable {
                         .log("Certificates cannot be checked; the previous ones stay in use");
             }
         }
+        unusableCount = countUnusable();
         warn();
+    }
+
+    /** A directory that cannot be read counts as one. */
+    private long countUnusable() {
+        Instant now = clock.instant();
+        long broken = entries.values().stream().filter(it -> it.failure().isPresent()).count();
+        long early = usable(entries).stream().filter(it -> now.isBefore(it.begin())).count();
+        return broken + early + skipped.size() + (failure.isEmpty() ? 0 : 1);
     }
 
     private Map<CertificateFiles, Entry> readAll(Consumer<ServerCertificate> loaded)

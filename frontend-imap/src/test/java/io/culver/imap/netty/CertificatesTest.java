@@ -201,9 +201,11 @@ class CertificatesTest {
             Files.move(folder.resolve("a.key"), others.resolve("a.key"));
             eventually(() -> server.shown("a.example").equals(at("a.crt")));
             assertEquals(1, logged.count("cannot be used and are ignored"));
+            eventually(() -> meters.get("imap_certificates_unusable").gauge().value() == 1);
 
             Files.writeString(key, whole, StandardOpenOption.WRITE);
             Files.setLastModifiedTime(key, time);
+            eventually(() -> meters.get("imap_certificates_unusable").gauge().value() == 0);
             eventually(() -> server.shown("one.example").equals(at("one.crt")));
         }
     }

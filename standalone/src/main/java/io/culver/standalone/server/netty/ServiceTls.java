@@ -50,6 +50,7 @@ public final class ServiceTls implements AutoCloseable {
     // Used by the constructor and then by the timer only.
     private String version;
     private String failure = "";
+    private volatile boolean isUnusable;
     private Instant nextWarning = Instant.MIN;
 
     /**
@@ -74,6 +75,8 @@ public final class ServiceTls implements AutoCloseable {
         present(current);
         Gauge.builder("culver_services_certificate_remaining_seconds", this, ServiceTls::remaining)
                 .register(meters);
+        Gauge.builder("culver_services_certificates_unusable", this, it -> it.isUnusable ? 1 : 0)
+                .register(meters);
         var _ =
                 timer.scheduleWithFixedDelay(
                         this::check, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
@@ -94,6 +97,7 @@ public final class ServiceTls implements AutoCloseable {
         if (!found.equals(version)) {
             reload(found);
         }
+        isUnusable = !found.equals(version);
         warn();
     }
 
