@@ -24,6 +24,7 @@ import io.culver.node.domain.DomainTopic;
 import io.culver.node.earlier.EarlierTopic;
 import io.culver.node.event.EventTopic;
 import io.culver.node.expiry.ExpiryTopic;
+import io.culver.node.figures.FiguresTopic;
 import io.culver.node.file.FileTopic;
 import io.culver.node.group.GroupTopic;
 import io.culver.node.grpc.ExportedMessages;
@@ -115,6 +116,7 @@ public final class MailboxNode implements AutoCloseable {
                     topic(
                             ClusterTopic.COMMANDS,
                             it -> ClusterTopic.of(it.core, it.process, it.tasks, it.objects)),
+                    topic(FiguresTopic.COMMANDS, it -> it.figures),
                     topic(Commands.none(), it -> LastBackupTopic.of(it.core)),
                     topic(Commands.none(), it -> SpamTopic.of(it.core, it.settings.spamFilter())),
                     topic(
@@ -149,6 +151,7 @@ public final class MailboxNode implements AutoCloseable {
     private final SiteTopic sites;
     private final GroupTopic groups;
     private final DomainTopic domains;
+    private final FiguresTopic figures;
     private final List<Topic> topics = new ArrayList<>();
     private final AtomicBoolean isStopped = new AtomicBoolean();
 
@@ -201,6 +204,7 @@ public final class MailboxNode implements AutoCloseable {
                         history.trail(),
                         settings.throttle(),
                         settings.console());
+        figures = new FiguresTopic(core, process.data(), () -> site.site().known().serves());
         files = FileTopic.of(core);
         tasks = TaskTopic.of(core, access, files.files(), dispatcher, process.data());
         groups = GroupTopic.of(core, access.access());

@@ -9,6 +9,7 @@ import io.culver.node.attention.AttentionSections;
 import io.culver.node.backup.BackupSections;
 import io.culver.node.domain.DomainSections;
 import io.culver.node.event.feed.EventSections;
+import io.culver.node.figures.FigureSections;
 import io.culver.node.file.FileSections;
 import io.culver.node.jmap.push.PushSections;
 import io.culver.node.jmap.send.SendingSections;
@@ -37,6 +38,7 @@ public final class NodeCatalogue {
                                     BackupSections.ALL,
                                     DomainSections.ALL,
                                     EventSections.ALL,
+                                    FigureSections.ALL,
                                     FileSections.ALL,
                                     PushSections.ALL,
                                     SendingSections.ALL,
