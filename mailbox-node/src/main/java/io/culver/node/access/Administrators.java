@@ -298,7 +298,7 @@ public final class Administrators {
     }
 
     /** Whether they have expired, or one of their makers has expired or was removed. */
-    boolean hasEnded(Administrator administrator) {
+    public boolean hasEnded(Administrator administrator) {
         return !holds(chainOf(administrator));
     }
 

@@ -34,6 +34,7 @@ public record ListAdministrators(
      * @param content whether they may read what mail says
      * @param maker the administrator with whom their rights end
      * @param ended whether they have expired, or have ended with a maker
+     * @param suspended whether they wait for the operator's confirmation after a forced promotion
      */
     public record Listed(
             LoginName name,
@@ -46,7 +47,8 @@ public record ListAdministrators(
             List<Right> chosenRights,
             List<Network> networks,
             Optional<LoginName> maker,
-            boolean ended) {}
+            boolean ended,
+            boolean suspended) {}
 
     /** In the order of their names. */
     public record Page(List<Listed> administrators, Optional<String> next) {}
@@ -60,7 +62,7 @@ public record ListAdministrators(
     public Page run(Call<AccessTopic> on) {
         List<Listed> page =
                 on.topic().administrators().list(after.orElse(""), pageSize()).stream()
-                        .map(it -> shown(it, on.topic().administrators().hasEnded(it)))
+                        .map(it -> shown(it, on.topic().administrators()))
                         .toList();
         return new Page(
                 page,
@@ -69,7 +71,7 @@ public record ListAdministrators(
                         : Optional.of(page.getLast().name().value()));
     }
 
-    private static Listed shown(Administrator it, boolean hasEnded) {
+    private static Listed shown(Administrator it, Administrators all) {
         return new Listed(
                 it.name(),
                 it.domains(),
@@ -81,14 +83,15 @@ public record ListAdministrators(
                 it.chosenRights(),
                 it.networks(),
                 it.maker().map(Administrator.Maker::name),
-                hasEnded);
+                all.hasEnded(it),
+                all.isSuspended(it));
     }
 
     @Override
     public void print(Page page, Output out) {
         for (Listed it : page.administrators()) {
             out.line(
-                    "%s  %s%s%s%s%s%s%s%s",
+                    "%s  %s%s%s%s%s%s%s%s%s",
                     it.name(),
                     it.domains().isEmpty()
                             ? "all domains"
@@ -101,7 +104,8 @@ public record ListAdministrators(
                     listed("rights", it.chosenRights()),
                     listed("from", it.networks()),
                     it.maker().map(by -> ", ends with " + by).orElse(""),
-                    it.ended() ? ", has ended" : "");
+                    it.ended() ? ", has ended" : "",
+                    it.suspended() ? ", suspended" : "");
         }
     }
 

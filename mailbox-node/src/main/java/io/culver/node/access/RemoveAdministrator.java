@@ -9,6 +9,7 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.event.ListReceivers;
+import io.culver.node.event.ReceiverOwners;
 import io.culver.node.event.domain.EventReceiver;
 import java.util.List;
 
@@ -64,7 +65,8 @@ public record RemoveAdministrator(
             own.forEach(it -> on.topic().events().receivers().remove(it.name()));
         }
         dismissals.remove(found);
-        return new Removed(own.stream().map(ListReceivers.Listed::of).toList());
+        ReceiverOwners owners = on.topic().events().receiverOwners();
+        return new Removed(own.stream().map(it -> ListReceivers.Listed.of(it, owners)).toList());
     }
 
     @Override

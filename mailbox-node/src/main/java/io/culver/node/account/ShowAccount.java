@@ -7,6 +7,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.QuotaResource;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -59,6 +60,7 @@ public record ShowAccount(
      * @param storage in octets; absent, as are {@code messages} and {@code mailboxes}, if the mail
      *     cannot be read
      * @param shared whether it belongs to no user; false if the mail cannot be read
+     * @param standardStorage whether its limit of storage follows that of its domain or the server
      */
     public record Shown(
             LoginName account,
@@ -73,6 +75,7 @@ public record ShowAccount(
             Optional<AccountQuota.Use> mailboxes,
             Duration retention,
             boolean shared,
+            boolean standardStorage,
             boolean actsForOthers,
             Optional<String> person) {
         private Optional<AccountQuota> quota() {
@@ -108,11 +111,16 @@ public record ShowAccount(
                 mail.quota().map(AccountQuota::mailboxes),
                 on.topic().settings().retention(id),
                 mail.isShared(),
+                mail.hasStandardStorage(),
                 on.topic().actingUsers().contains(id),
                 on.topic().people().nameOf(id));
     }
 
-    private record Mail(MailState state, Optional<AccountQuota> quota, boolean isShared) {}
+    private record Mail(
+            MailState state,
+            Optional<AccountQuota> quota,
+            boolean isShared,
+            boolean hasStandardStorage) {}
 
     /** Support needs the rest of an account most when its mail cannot be read. */
     private static Mail mail(AccountId id, Call<AccountTopic> on) {
@@ -126,18 +134,19 @@ public record ShowAccount(
                         case FROZEN -> MailState.DAMAGED;
                     };
             if (state == MailState.FOLLOWING) {
-                return new Mail(state, Optional.empty(), false);
+                return new Mail(state, Optional.empty(), false, false);
             }
             AccountOwner owner = owners.owner(id);
             return new Mail(
                     state,
                     Optional.of(AccountQuota.of(owner.quota())),
-                    owner.cached().isSharedAccount());
+                    owner.cached().isSharedAccount(),
+                    !owner.currentOutline().quotaSettings().containsKey(QuotaResource.STORAGE));
         } catch (MailException e) {
             if (e.error() != MailError.CORRUPTION) {
                 throw e;
             }
-            return new Mail(MailState.DAMAGED, Optional.empty(), false);
+            return new Mail(MailState.DAMAGED, Optional.empty(), false, false);
         }
     }
 

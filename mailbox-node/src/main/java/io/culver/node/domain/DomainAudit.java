@@ -2,6 +2,7 @@ package io.culver.node.domain;
 
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.store.Registry;
+import io.culver.model.AclIdentifier;
 import io.culver.model.DomainName;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
@@ -19,6 +20,7 @@ import io.culver.node.api.RecordJson;
 import io.culver.node.api.Right;
 import io.culver.node.api.Table;
 import io.culver.node.api.TextForms;
+import io.culver.node.mailbox.ShareMailbox;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +57,8 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
      * @param by absent for the operator
      * @param other the new name, alias, or appointed user
      * @param error absent if it succeeded, or its task was started
+     * @param operation such as {@code mailbox share}; absent before 0.5, as is all that follows
+     * @param share whose rights were set
      */
     public record Line(
             Instant time,
@@ -63,7 +67,42 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
             Optional<LoginName> account,
             Optional<LoginName> other,
             Optional<GroupName> group,
-            Optional<MailError> error) {}
+            Optional<MailError> error,
+            Optional<String> operation,
+            List<AuditValue> values,
+            Optional<SharedWith> share) {
+        private Line withoutValues() {
+            return new Line(
+                    time,
+                    action,
+                    by,
+                    account,
+                    other,
+                    group,
+                    error,
+                    operation,
+                    List.of(),
+                    Optional.empty());
+        }
+    }
+
+    /**
+     * The other side of a share.
+     *
+     * @param name of a user, or of a group with its {@code $}; absent for anyone
+     * @param negative whether the rights are denied
+     */
+    public record SharedWith(Optional<LoginName> name, boolean negative) {
+        private static Optional<SharedWith> of(Operation<?, ?> operation) {
+            if (!(operation instanceof ShareMailbox share)) {
+                return Optional.empty();
+            }
+            Optional<LoginName> name =
+                    Optional.of(share.with().name())
+                            .filter(it -> !it.value().equals(AclIdentifier.ANYONE));
+            return Optional.of(new SharedWith(name, share.with().isNegative()));
+        }
+    }
 
     /** What is left of a line that has expired. */
     public record Expired(Instant time, String action) implements Journal.Remnant {}
@@ -86,7 +125,10 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
                         name(audit.account()).filter(it -> !it.value().startsWith("@")),
                         name(audit.newName()),
                         name(audit.group()).map(it -> new GroupName(it.value())),
-                        error);
+                        error,
+                        Optional.of(description.name()),
+                        AuditValue.allOf(operation),
+                        SharedWith.of(operation));
         Stream<DomainName> named =
                 Field.valuesOf(operation, "domain").stream()
                         .map(it -> new DomainName(TextForms.format(it)));
@@ -97,12 +139,25 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
                                     .flatMap(it -> it.flatMap(domains::domainOf).stream()))
                     .distinct()
                     .filter(it -> caller.has(it) && domains.find(it).isPresent())
-                    .forEach(it -> journal(it).append(new RawJson(RecordJson.write(line))));
+                    .forEach(it -> append(line, it));
         } catch (MailException failure) {
             log.atInfo()
                     .addKeyValue("reason", failure.getMessage())
                     .log("Call is missing from the lines of its domain; the audit log has it");
         }
+    }
+
+    /** An alias in this domain may stand for an account of another one, whose values stay there. */
+    private void append(Line line, DomainName domain) {
+        boolean isForeign =
+                !line.values.isEmpty()
+                        && line.account
+                                .flatMap(domains.directory()::findQuickly)
+                                .filter(it ->
+                                        !domains.domainOf(it.login()).equals(Optional.of(domain)))
+                                .isPresent();
+        journal(domain)
+                .append(new RawJson(RecordJson.write(isForeign ? line.withoutValues() : line)));
     }
 
     private static Optional<LoginName> name(String text) {

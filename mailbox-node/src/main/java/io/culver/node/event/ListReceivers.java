@@ -43,6 +43,8 @@ public record ListReceivers(
      * @param domain absent for all
      * @param removing whether its removal has begun
      * @param addedBy absent for the operator, and before 0.4
+     * @param ended whether it is not called, as the rights of its owner have ended
+     * @param suspended whether it is not called after a forced promotion
      */
     public record Listed(
             ReceiverName name,
@@ -51,8 +53,12 @@ public record ListReceivers(
             Optional<String> address,
             Instant added,
             boolean removing,
-            Optional<LoginName> addedBy) {
-        public static Listed of(EventReceiver it) {
+            Optional<LoginName> addedBy,
+            boolean ended,
+            boolean suspended) {
+        public static Listed of(EventReceiver it, ReceiverOwners owners) {
+            // One without an address is read with the rights of whoever fetches its events.
+            boolean isCalled = it.address().isPresent();
             return new Listed(
                     new ReceiverName(it.name().value()),
                     it.name().domain(),
@@ -60,18 +66,22 @@ public record ListReceivers(
                     it.address().map(Object::toString),
                     it.added(),
                     it.isRemoved(),
-                    it.owner().map(EventReceiver.Owner::name));
+                    it.owner().map(EventReceiver.Owner::name),
+                    isCalled && owners.hasEnded(it),
+                    isCalled && owners.isSuspended(it));
         }
 
         void print(Output out) {
             out.line(
-                    "%s  %s  %s  %s%s%s",
+                    "%s  %s  %s  %s%s%s%s%s",
                     name,
                     domain.map(DomainName::value).orElse("all domains"),
                     kinds.stream().map(TextForms::format).collect(Collectors.joining(",")),
                     address.orElse("no address"),
                     addedBy.map(it -> "  added by " + it).orElse(""),
-                    removing ? "  (half removed: run receiver remove again)" : "");
+                    removing ? "  (half removed: run receiver remove again)" : "",
+                    ended ? "  (ended with its owner)" : "",
+                    suspended ? "  (suspended)" : "");
         }
     }
 
@@ -86,9 +96,12 @@ public record ListReceivers(
     @Override
     public All run(Call<EventTopic> on) {
         Receivers receivers = on.topic().receivers();
+        ReceiverOwners owners = on.topic().receiverOwners();
         if (!on.caller().hasAllDomains()) {
             return new All(
-                    receivers.of(on.caller().domains()).stream().map(Listed::of).toList(),
+                    receivers.of(on.caller().domains()).stream()
+                            .map(it -> Listed.of(it, owners))
+                            .toList(),
                     Optional.empty());
         }
         int most = limit.isPresent() ? pageSize() : Integer.MAX_VALUE;
@@ -100,7 +113,9 @@ public record ListReceivers(
                         .map(DomainName::new)
                         .toList();
         return new All(
-                receivers.page(after.isEmpty(), domains).stream().map(Listed::of).toList(),
+                receivers.page(after.isEmpty(), domains).stream()
+                        .map(it -> Listed.of(it, owners))
+                        .toList(),
                 domains.size() < most ? Optional.empty() : Optional.of(domains.getLast().value()));
     }
 

@@ -70,18 +70,28 @@ public final class ReceiverOwners {
 
     /** Why the receiver must not be called. Its events wait, as if it had refused them. */
     Optional<EventCaller.Refusal> refusal(EventReceiver receiver) {
-        if (suspension.covers(HexFormat.of().formatHex(receiver.key().reveal()))) {
+        if (isSuspended(receiver)) {
             String reason =
                     "it is suspended after a forced promotion: remove it, or confirm it by receiver renew";
             return Optional.of(new EventCaller.Refusal(reason, Duration.ZERO));
         }
-        return receiver.owner()
-                .filter(it ->
-                        !clock.instant()
-                                .isBefore(ends.get(new Question(it, receiver.name().domain()))))
+        return Optional.of(receiver)
+                .filter(this::hasEnded)
                 .map(_ ->
                         new EventCaller.Refusal(
                                 "the rights of its owner have ended: remove it, or take it over by receiver renew",
                                 Duration.ZERO));
+    }
+
+    boolean isSuspended(EventReceiver receiver) {
+        return suspension.covers(HexFormat.of().formatHex(receiver.key().reveal()));
+    }
+
+    /** Whether its owner has lost the right to its events. */
+    boolean hasEnded(EventReceiver receiver) {
+        return receiver.owner()
+                .map(it -> ends.get(new Question(it, receiver.name().domain())))
+                .filter(end -> !clock.instant().isBefore(end))
+                .isPresent();
     }
 }

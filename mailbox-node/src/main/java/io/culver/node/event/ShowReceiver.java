@@ -48,7 +48,7 @@ public record ShowReceiver(
         Receivers receivers = on.topic().receivers();
         EventReceiver receiver = receivers.require(name.in(domain));
         return new Shown(
-                ListReceivers.Listed.of(receiver),
+                ListReceivers.Listed.of(receiver, on.topic().receiverOwners()),
                 receivers.waitingAccounts(receiver),
                 receivers.lastError(receiver).map(it -> new LastError(it.time(), it.reason())),
                 Optional.of(on.topic().calls().waiting(receiver)).filter(it -> it > 0));

@@ -9,7 +9,9 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Quota;
+import io.culver.node.access.Administrators;
 import io.culver.node.api.Call;
+import io.culver.node.api.Caller;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +28,8 @@ final class AccountFilter implements AccountWalk.Filter {
     private final AccountOwners owners;
     private final NearlyFull nearlyFull;
     private final People people;
+    private final Administrators administrators;
+    private final Caller caller;
     private final Map<AccountId, Instant> lastLogins = new HashMap<>();
     private final Map<AccountId, Quota> quotas = new HashMap<>();
 
@@ -35,6 +39,8 @@ final class AccountFilter implements AccountWalk.Filter {
         owners = on.topic().owners();
         nearlyFull = on.topic().nearlyFull();
         people = on.topic().people();
+        administrators = on.topic().administrators();
+        caller = on.caller();
     }
 
     @Override
@@ -80,14 +86,28 @@ final class AccountFilter implements AccountWalk.Filter {
         }
         Map<AccountId, Optional<String>> names =
                 wanted.usage() ? readAll(entries, people::nameOf) : Map.of();
+        Map<AccountId, Optional<ListedAccount.Role>> roles =
+                wanted.usage() ? readAll(entries, this::roleOf) : Map.of();
         return entries.stream()
                 .map(it ->
                         ListedAccount.of(
                                 it,
                                 Optional.ofNullable(lastLogins.get(it.account())),
                                 quota(it),
-                                names.getOrDefault(it.account(), Optional.empty())))
+                                names.getOrDefault(it.account(), Optional.empty()),
+                                roles.getOrDefault(it.account(), Optional.empty())))
                 .toList();
+    }
+
+    private Optional<ListedAccount.Role> roleOf(AccountId account) {
+        return administrators
+                .of(account)
+                .filter(it -> caller.hasAllDomains() || it.domains().stream().anyMatch(caller::has))
+                .filter(it -> !administrators.hasEnded(it))
+                .map(it ->
+                        it.support()
+                                ? ListedAccount.Role.SUPPORT
+                                : ListedAccount.Role.ADMINISTRATOR);
     }
 
     private Optional<Quota> quota(DirectoryEntry entry) {

@@ -20,6 +20,7 @@ import java.util.function.Function;
  * @param storage in octets; absent, as are {@code messages} and {@code mailboxes}, if it was not
  *     requested, or if the account cannot be read
  * @param person the name of its user; only beside the usage
+ * @param role what its user is in one of the caller's domains; only beside the usage
  */
 public record ListedAccount(
         LoginName account,
@@ -30,7 +31,13 @@ public record ListedAccount(
         Optional<Usage> storage,
         Optional<Usage> messages,
         Optional<Usage> mailboxes,
-        Optional<String> person) {
+        Optional<String> person,
+        Optional<Role> role) {
+    public enum Role {
+        ADMINISTRATOR,
+        SUPPORT
+    }
+
     /**
      * What an account has of one resource.
      *
@@ -42,7 +49,8 @@ public record ListedAccount(
             DirectoryEntry entry,
             Optional<Instant> lastLogin,
             Optional<Quota> quota,
-            Optional<String> person) {
+            Optional<String> person,
+            Optional<Role> role) {
         Function<QuotaResource, Optional<Usage>> usage =
                 resource ->
                         quota.map(it ->
@@ -58,6 +66,7 @@ public record ListedAccount(
                 usage.apply(QuotaResource.STORAGE),
                 usage.apply(QuotaResource.MESSAGE),
                 usage.apply(QuotaResource.MAILBOX),
-                person);
+                person,
+                role);
     }
 }

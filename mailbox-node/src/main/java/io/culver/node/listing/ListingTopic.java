@@ -8,6 +8,7 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
+import io.culver.node.access.Administrators;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
 import io.culver.node.walk.NodeJobs;
@@ -20,6 +21,7 @@ public record ListingTopic(
         HostedDomains domains,
         NameForms forms,
         Access access,
+        Administrators administrators,
         NearlyFull nearlyFull,
         People people,
         AccountIds ids)
@@ -28,6 +30,7 @@ public record ListingTopic(
             new Commands<>(
                     List.of(
                             ListAccounts.class,
+                            ListDeletedAccounts.class,
                             FindAccounts.class,
                             CountAccounts.class,
                             SetPerson.class),
@@ -43,6 +46,7 @@ public record ListingTopic(
                 core.accounts().domains(),
                 core.accounts().forms(),
                 access.access(),
+                access.administrators(),
                 new NearlyFull(core.mail().owners(), jobs),
                 people,
                 new AccountIds(core.accounts().names(), registry, access.access(), core.threads()));

@@ -21,12 +21,12 @@ public record Grantee(String value) implements TextValue, Scoped {
         var _ = name(value);
     }
 
-    boolean isNegative() {
+    public boolean isNegative() {
         return value.startsWith(AclEntry.NEGATIVE);
     }
 
     /** Without the dash. */
-    LoginName name() {
+    public LoginName name() {
         return name(value);
     }
 

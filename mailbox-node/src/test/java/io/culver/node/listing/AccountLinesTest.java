@@ -24,7 +24,8 @@ class AccountLinesTest {
                         PasswordHash.NONE,
                         names,
                         false);
-        return ListedAccount.of(entry, Optional.empty(), Optional.empty(), Optional.empty());
+        return ListedAccount.of(
+                entry, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     @Test

@@ -302,6 +302,7 @@ class LostSiteTest {
             north.must("receiver test hook");
             north.must("administrator add " + ADA);
             assertHas(attention(north, ADA).body(), "are suspended");
+            assertHas(north.must("administrator list"), ", suspended");
             Caller root = caller(north, tokenIn(north.must("administrator renew root")));
             assertDenied(new ConfirmSite(), root);
             north.must("site confirm");
