@@ -6,10 +6,12 @@
 @import io.culver.node.account.ShowAccount
 @import io.culver.node.login.ListLogins
 @import io.culver.node.login.ListSessions
+@import io.culver.node.login.RemoveSecondFactor
 @import io.culver.node.login.ShowSecondFactor
 @import io.culver.node.past.HistoryChange
 @import java.util.List
 @import java.util.Map
+@import java.util.stream.Stream
 @param Visit v
 @param Words t
 @param ShowAccount.Shown account
@@ -18,9 +20,12 @@
 @param ListSessions.Listed sessions
 @param List<HistoryChange> changes
 
-@template.part.page(v, title = "account.title", content = @`
+@template.part.page(v, title = "account.title", heading = v.isOwn() ? null : t.name(account.account()), content = @`
     @if(account.mail() != ShowAccount.MailState.OPEN)
         <div class="alert alert-warning">${t.text("account.mail", account.mail())}</div>
+    @endif
+    @if(Stream.concat(account.storage().stream(), account.messages().stream()).anyMatch(it -> Amounts.isFull(it.used(), it.limit())))
+        <div class="alert alert-warning">${t.text("account.full")}</div>
     @endif
     @template.part.alarms(v, logins.alarms())
     <div class="card card-body">
@@ -51,14 +56,32 @@
         <div class="card-footer"><a href="${v.link("/timeline/changes")}">${t.text("account.all-changes")}</a></div>
     `)
     @if(v.administers(ChangeQuota.class))
-        @template.part.card(v, "page.administration", content = @`
-            <form class="card-body narrow" method="post" action="${v.action("/account/quota")}">
-                @template.part.input(v, name = "storage", label = "account.quota", required = true,
-                    value = account.storage().flatMap(AccountQuota.Use::limit).map(Amounts::size).orElse("unlimited"))
-                <button class="btn btn-primary">${t.text("page.save")}</button>
-            </form>
+        @template.part.card(v, "account.settings", content = @`
+            !{var limit = account.storage().flatMap(AccountQuota.Use::limit);}
+            <div class="card-body row gy-3">
+                <form class="col-md-6" method="post" action="${v.action("/account/quota")}">
+                    @template.part.input(v, name = "storage", label = "account.quota", isStored = true,
+                        value = account.standardStorage() || account.storage().isEmpty() ? "" : limit.map(Amounts::size).orElse("unlimited"))
+                    @if(account.storage().isPresent())
+                        <p>${t.say(account.standardStorage() ? "account.quota.standard" : "account.quota.own",
+                            limit.map(t::size).orElse(t.text("audit.word.unlimited")))}</p>
+                    @endif
+                    <button class="btn btn-outline-primary">${t.text("account.quota.save")}</button>
+                </form>
+                @if(!v.isOwn())
+                    <form class="col-md-6" method="post" action="${v.action("/account/password")}">
+                        @template.part.input(v, name = "new", label = "security.new", type = "password", required = true, autocomplete = "new-password")
+                        @template.part.input(v, name = "repeated", label = "security.repeated", type = "password", required = true,
+                            autocomplete = "new-password")
+                        <button class="btn btn-outline-primary">${t.text("security.change")}</button>
+                    </form>
+                @endif
+            </div>
             @if(!v.isOwn())
-                <div class="card-footer">
+                <div class="card-footer buttons">
+                    @if(factor.required() && v.may(RemoveSecondFactor.class))
+                        @template.part.button(v, v.action("/security/remove"), "security.remove")
+                    @endif
                     @if(account.disabled())
                         @template.part.button(v, action = v.action("/account/enable"), label = "account.enable", kind = "outline-primary")
                     @else
@@ -67,5 +90,6 @@
                 </div>
             @endif
         `)
+        @template.part.manage(v, account)
     @endif
 `)

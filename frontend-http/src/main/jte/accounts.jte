@@ -41,6 +41,10 @@
                     @for(var order : AccountTable.Order.values())
                         !{var title = t.text("accounts.order." + TextForms.format(order));}
                         <th>
+                            @if(mayChange && order == AccountTable.Order.NAME)
+                                <input id="tick-all" class="form-check-input fs-6 me-2" type="checkbox" aria-label="${t.text("accounts.tick-all")}"
+                                       title="${t.text("accounts.tick-all")}" hidden>
+                            @endif
                             @if(AccountTable.canSort(total) && order != table.order())<a href="${table.link("/accounts", order)}">${title}</a>@else${title}@endif
                         </th>
                     @endfor
@@ -51,13 +55,21 @@
                     <tr>
                         <th scope="row">
                             @if(mayChange)
-                                <input class="form-check-input me-2" type="checkbox" name="ticked" value="${it.account().value()}" aria-label="${t.plain(it.account())}">
+                                <input class="form-check-input me-2" type="checkbox" name="ticked" value="${it.account().value()}" aria-label="${t.plain(it.account())}"
+                                       checked="${v.form().all("ticked", String.class).contains(it.account().value())}">
                             @endif
                             <a href="${Link.to("/account", "account", it.account())}">${t.name(it.account())}</a>
+                            @if(it.role().isPresent())@template.part.badge(v, Words.key("accounts.role", it.role().get()), "info")@endif
+                            @if(it.disabled())@template.part.badge(v, "account.disabled")@endif
+                            @if(AccountTable.isFull(it))@template.part.badge(v, "accounts.full", "danger")@endif
                             <div class="details">
                                 @if(it.person().isPresent())<span>${t.name(it.person().get())}</span>@endif
                                 @if(it.messages().isPresent())<span>${t.say("accounts.messages", it.messages().get().used())}</span>@endif
-                                @if(it.disabled())<span>${t.text("account.disabled")}</span>@endif
+                                @if(it.aliases().size() > 3)
+                                    <span>${t.say("accounts.aliases", it.aliases().subList(0, 2), it.aliases().size() - 2)}</span>
+                                @elseif(!it.aliases().isEmpty())
+                                    <span>${t.say("people.alias", it.aliases())}</span>
+                                @endif
                             </div>
                         </th>
                         <td class="small">
@@ -73,7 +85,14 @@
             @elseif(mayChange)
                 <div class="card-footer">
                     <div class="row gx-3 align-items-end">
-                        <div class="col-md">@template.part.choice(v, "what", "accounts.action", SeveralAccounts.Action.values())</div>
+                        <div class="col-md">
+                            @template.part.select(v, "what", "accounts.action", options = @`
+                                <option value="">${t.text("accounts.choose")}</option>
+                                @for(var action : SeveralAccounts.Action.values())
+                                    @template.part.option(v, "what", TextForms.format(action), t.text("accounts.action", action))
+                                @endfor
+                            `)
+                        </div>
                         <div class="col-md">@template.part.input(v, name = "storage", label = "accounts.quota")</div>
                         <div class="col-md-auto mb-3"><button class="btn btn-outline-primary">${t.text("accounts.apply")}</button></div>
                     </div>

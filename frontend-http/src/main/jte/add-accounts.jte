@@ -7,6 +7,7 @@
     @template.part.card(v, "accounts.one", content = @`
         <form class="card-body narrow" method="post" action="/accounts/add">
             @template.part.input(v, name = "name", label = "login.name", required = true)
+            @template.part.vouch(v)
             @template.part.input(v, name = "password", label = "login.password", type = "password", required = true, autocomplete = "new-password")
             <button class="btn btn-primary">${t.text("page.add")}</button>
         </form>

@@ -18,6 +18,7 @@
                 <li class="list-group-item entry">
                     <div>
                         ${t.name(it.name())}
+                        @template.part.stopped(v, it.ended(), it.suspended())
                         <div class="details">
                             <span>${it.domains().isEmpty() ? t.say("administrators.all-domains") : t.name(it.domains())}</span>
                             @if(it.support())<span>${t.text("administrators.support")}</span>@endif
@@ -27,7 +28,6 @@
                             @if(!it.networks().isEmpty())<span>${t.say("app-passwords.networks", it.networks())}</span>@endif
                             @if(it.expires().isPresent())<span>${t.say("page.until", it.expires().get())}</span>@endif
                             @if(it.maker().isPresent())<span>${t.say("administrators.maker", it.maker().get())}</span>@endif
-                            @if(it.ended())<span>${t.text("administrators.ended")}</span>@endif
                         </div>
                     </div>
                     @if(v.administers(RemoveAdministrator.class))

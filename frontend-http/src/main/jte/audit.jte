@@ -1,5 +1,6 @@
 @import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
+@import io.culver.http.console.page.AuditSentences
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
 @import io.culver.model.DomainName
@@ -13,10 +14,11 @@
         <ul class="list-group list-group-flush">
             @for(var it : page.lines())
                 <li class="list-group-item">
-                    <span class="font-monospace" lang="en">${it.action()}</span>
-                    ${it.account().map(t::name).orElse(null)}
-                    @if(it.other().isPresent())→ ${t.name(it.other().get())}@endif
-                    @if(it.group().isPresent())→ ${t.name(it.group().get())}@endif
+                    @if(it.error().isPresent())
+                        @template.part.badge(v, "audit.failed", "danger") <s>${new AuditSentences(t).of(it)}</s>
+                    @else
+                        ${new AuditSentences(t).of(it)}
+                    @endif
                     <div class="details">
                         <span>${t.name(it.time())}</span><span>${new Sentences(t).administrator(it.by())}</span>
                         @if(it.error().isPresent())<span class="text-danger-emphasis">${t.text("error", it.error().get())}</span>@endif

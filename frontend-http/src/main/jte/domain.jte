@@ -14,7 +14,7 @@
 @param List<LoginName> support
 
 !{var domain = shown.domain();}
-@template.part.page(v, title = "domains.name", lead = t.name(domain.domain()), content = @`
+@template.part.page(v, title = "domains.name", heading = t.name(domain.domain()), content = @`
     @if(domain.suspended())@template.part.suspension(v, domain)@endif
     <div class="card">
         <dl class="facts card-body">
@@ -47,7 +47,7 @@
         @template.part.card(v, "domain.settings", content = @`
             <form class="card-body" method="post" action="${Link.to("/domains/change", "domain", domain.domain())}">
                 <div class="narrow">
-                    @template.part.input(v, name = "displayName", label = "domains.display-name", value = domain.displayName().orElse(""))
+                    @template.part.input(v, name = "displayName", label = "domains.display-name", isStored = true, value = domain.displayName().orElse(""))
                 </div>
                 <p class="details mb-2">${t.text("domain.standard")}</p>
                 <div class="row">
@@ -60,11 +60,11 @@
                     <div class="row">
                         <div class="col-md-4">
                             @template.part.input(v, name = "maxAccounts", label = "domain.max-accounts",
-                                value = domain.maxAccounts().map(String::valueOf).orElse(""))
+                                isStored = true, value = domain.maxAccounts().map(String::valueOf).orElse(""))
                         </div>
                         <div class="col-md-4">
                             @template.part.input(v, name = "maxStorage", label = "domain.max-storage",
-                                value = domain.maxStorage().map(Amounts::size).orElse(""))
+                                isStored = true, value = domain.maxStorage().map(Amounts::size).orElse(""))
                         </div>
                     </div>
                 @endif

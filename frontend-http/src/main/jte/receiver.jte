@@ -8,7 +8,9 @@
 @param Words t
 @param ShowReceiver.Shown shown
 !{var it = shown.receiver();}
-@template.part.page(v, title = "receivers.one", lead = t.name(it.name()), content = @`
+@template.part.page(v, title = "receivers.one", heading = t.name(it.name()), lead = t.say("receivers.one"), content = @`
+    @if(it.ended())<div class="alert alert-warning">${t.text("receivers.ended")}</div>@endif
+    @if(it.suspended())<div class="alert alert-warning">${t.text("receivers.suspended")}</div>@endif
     <div class="card">
         <dl class="facts card-body">
             <div><dt>${t.text("domains.name")}</dt><dd>${it.domain().map(t::name).orElse(t.say("administrators.all-domains"))}</dd></div>

@@ -13,6 +13,7 @@
             @for(var it : page.receivers())
                 <li class="list-group-item">
                     <a href="${ReceiversPage.link("show", it)}">${t.name(it.name())}</a>
+                    @template.part.stopped(v, it.ended(), it.suspended())
                     <div class="details">
                         <span>${it.domain().map(t::name).orElse(t.say("administrators.all-domains"))}</span>
                         <span>${it.address().map(t::name).orElse(t.say("receivers.fetches"))}</span>

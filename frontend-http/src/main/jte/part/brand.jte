@@ -10,8 +10,8 @@
 @template.part.card(v, "domain.brand", content = @`
     <div class="card-body row gy-3">
         <form class="col-md" method="post" action="${Link.to("/domains/brand", "domain", domain)}">
-            @template.part.input(v, name = "brand", label = "domain.brand.name", value = brand.flatMap(Brands.Brand::name).orElse(""))
-            @template.part.input(v, name = "colour", label = "domain.brand.colour", value = brand.flatMap(Brands.Brand::colour).orElse(""))
+            @template.part.input(v, name = "brand", label = "domain.brand.name", isStored = true, value = brand.flatMap(Brands.Brand::name).orElse(""))
+            @template.part.input(v, name = "colour", label = "domain.brand.colour", isStored = true, value = brand.flatMap(Brands.Brand::colour).orElse(""))
             @if(brand.flatMap(Brands.Brand::logo).isPresent())@template.part.check(v, "noLogo", "domain.brand.no-logo")@endif
             <button class="btn btn-primary">${t.text("domain.brand.save")}</button>
         </form>

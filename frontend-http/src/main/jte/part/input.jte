@@ -9,6 +9,7 @@
 @param String autocomplete = "off"
 @param String inputmode = null
 @param String id = null
+@param boolean isStored = false
 
 !{var t = v.words();}
 <%-- label: the key of its text; LABEL.help is shown below it. Passwords are never sent back. --%>
@@ -21,6 +22,7 @@
            value="${type.equals("password") ? null : v.value(name, value)}" required="${required}" autofocus="${isWrong}"
            autocomplete="${autocomplete}" inputmode="${inputmode}" autocapitalize="none" spellcheck="false"
            aria-invalid="${isWrong ? "true" : null}" aria-describedby="${isWrong ? "failure" : help}">
+    @if(isStored)@template.part.was(v, name, value)@endif
     @if(help != null)
         <div class="form-text" id="${help}">${t.text(label + ".help")}</div>
     @endif

@@ -9,6 +9,7 @@
 @param String title
 @param Content lead = null
 @param boolean isRefreshed = false
+@param Content heading = null
 @param Content content
 
 !{var t = v.words();}
@@ -64,10 +65,10 @@
         </nav>
     @endif
     <main id="main" tabindex="-1" class="flex-grow-1 ${v.caller().isPresent() && !v.owesPassword() ? "" : "narrow mx-auto"}">
-        @if(v.caller().isPresent() && v.otherAccount().isPresent())
+        @if(heading == null && v.caller().isPresent() && v.otherAccount().isPresent())
             <p class="details mb-1">${t.name(v.otherAccount().get())}</p>
         @endif
-        <h1>${t.text(title)}</h1>
+        <h1>${heading == null ? t.say(title) : heading}</h1>
         @if(lead != null)
             <p class="lead">${lead}</p>
         @endif

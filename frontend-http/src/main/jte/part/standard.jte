@@ -5,5 +5,5 @@
 @param String name
 @param Domain.Standard standard
 
-@template.part.input(v, name = name, label = "domain." + name, value = standard.fromServer() ? ""
+@template.part.input(v, name = name, label = "domain." + name, isStored = true, value = standard.fromServer() ? ""
     : standard.limit().map(it -> name.equals("storage") ? Amounts.size(it) : it.toString()).orElse("unlimited"))

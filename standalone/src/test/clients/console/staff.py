@@ -96,7 +96,7 @@ def add_accounts(trial, you):
     you.fill(name="edith@example.org", password=PASSWORD)
     you.press("Add")
     you.fill(storage="20 GB")
-    you.press("Save")
+    you.press("Save the quota")
     you.reads("0 B of 20 GiB")
     you.press("Disable the account")
     you.reads("The account is disabled")

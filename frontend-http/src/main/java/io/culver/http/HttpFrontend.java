@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,6 +118,14 @@ public final class HttpFrontend implements Site {
                                     .min()
                                     .ifPresent(it -> all.put(name, Duration.ofSeconds((long) it))));
             return all;
+        }
+
+        @Override
+        public long unusableCertificates() {
+            return Stream.of("imap_certificates_unusable", "culver_services_certificates_unusable")
+                    .flatMap(it -> meters.find(it).gauges().stream())
+                    .mapToLong(it -> (long) it.value())
+                    .sum();
         }
     }
 

@@ -17,4 +17,9 @@ public interface Backend {
     default Map<String, Duration> certificates() {
         return Map.of();
     }
+
+    /** How many certificates of this process cannot be read, or are not valid yet. */
+    default long unusableCertificates() {
+        return 0;
+    }
 }

@@ -64,7 +64,19 @@ async function followTask(progress) {
     setTimeout(followTask, wait, progress);
 }
 
+/** One box ticks all rows of its table, and shows whether they are. */
+function tickAllBy(all) {
+    const rows = [...all.form.querySelectorAll('[name=ticked]')];
+    all.hidden = rows.length === 0;
+    all.addEventListener('change', () => rows.forEach(it => { it.checked = all.checked; }));
+    all.form.addEventListener('change', () => {
+        all.checked = rows.every(it => it.checked);
+        all.indeterminate = !all.checked && rows.some(it => it.checked);
+    });
+}
+
 addEventListener('DOMContentLoaded', () => {
+    document.querySelectorAll('#tick-all').forEach(tickAllBy);
     const progress = document.getElementById('task-progress');
     if (progress) {
         setTimeout(followTask, POLL_MS / 2, progress);

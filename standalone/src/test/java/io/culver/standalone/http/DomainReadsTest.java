@@ -9,8 +9,12 @@ import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.http.api.Route;
+import io.culver.http.console.Console;
+import io.culver.http.web.Request;
+import io.culver.http.web.Response;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
+import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.DomainName;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
@@ -22,17 +26,26 @@ import io.culver.node.api.Caller;
 import io.culver.node.api.Operation;
 import io.culver.node.api.OperationType;
 import io.culver.node.api.RecordJson;
+import io.culver.node.api.TextForms;
 import io.culver.node.event.AddReceiver;
 import io.culver.node.event.ReceiverName;
 import io.culver.node.group.AddToGroup;
+import io.culver.node.grpc.OperationsClient;
 import io.culver.standalone.BareNode;
 import io.culver.storage.embedded.EmbeddedConfig;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -95,6 +108,63 @@ class DomainReadsTest {
         assertEquals(
                 List.of(),
                 sections.stream().filter(it -> NodeCatalogue.ALL.find(it).isEmpty()).toList());
+    }
+
+    /** Both sizes are beyond the 1,000 accounts that the page examines. */
+    @Test
+    void theFirstPageReadsNoMoreOfMoreAccounts() throws IOException {
+        Clock clock = Clock.fixed(Instant.now(), ZoneOffset.UTC);
+        String name = InProcessServerBuilder.generateName();
+        var channel = InProcessChannelBuilder.forName(name).build();
+        try (var bare = new BareNode(counting(MemoryStore.open()), clock)) {
+            MailboxNode node = bare.node();
+            var server =
+                    InProcessServerBuilder.forName(name)
+                            .executor(node.core().threads())
+                            .addServices(node.services())
+                            .build()
+                            .start();
+            var root =
+                    AddAdministrator.of(
+                            new LoginName("root"), List.of(), false, false, Optional.empty());
+            String token = TextForms.format(node.dispatcher().run(root, Caller.OPERATOR).token());
+            var console =
+                    new Console(
+                            (from, key) -> OperationsClient.of(_ -> channel, key, from.client()),
+                            clock);
+            var request =
+                    new Request(
+                            "GET",
+                            "/attention",
+                            Map.of(),
+                            Map.of("cookie", "culver-login=" + token),
+                            InputStream.nullInputStream(),
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 1),
+                            false);
+            List<Long> counts = new ArrayList<>();
+            for (String half : List.of("a", "b")) {
+                for (int i = 0; i < 1_100; i++) {
+                    var _ = node.core().accounts().accounts().findOrAdd(new LoginName(half + i));
+                }
+                IntStream.range(0, 12).forEach(it -> addDomain(node, half + it + ".example"));
+                var body = (Response.Whole) console.answer(request).body();
+                String page = new String(body.octets().toArray(), StandardCharsets.UTF_8);
+                assertTrue(
+                        page.contains("Deliveries") && !page.contains("Could not be checked"),
+                        page);
+                reads.set(0);
+                assertEquals(200, console.answer(request).status());
+                counts.add(reads.get());
+            }
+            server.shutdownNow();
+            // Each section of the receivers' domains returns its first page, and 12 more are in
+            // them.
+            assertTrue(
+                    counts.getLast() <= counts.getFirst() + 12 && counts.getLast() < 1_500,
+                    counts::toString);
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     private Map<String, String> measure(

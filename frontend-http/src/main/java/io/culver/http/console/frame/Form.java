@@ -43,6 +43,23 @@ public record Form(Map<String, List<String>> fields, ZoneId zone) {
         return !entered(name).isEmpty();
     }
 
+    /**
+     * Whether a field differs from what the form showed, which the template {@code was} sends
+     * along. A field that nobody has touched must not replace what is stored: that may be newer, or
+     * more exact.
+     */
+    public boolean isChanged(String name) {
+        String shown = "was-" + name;
+        return fields.containsKey(shown)
+                ? !entered(shown).equals(entered(name))
+                : fields.containsKey(name);
+    }
+
+    /** The text of a field that {@link #isChanged}, which may be empty. */
+    public Optional<String> changed(String name) {
+        return Optional.of(entered(name)).filter(_ -> isChanged(name));
+    }
+
     public Optional<String> text(String name) {
         return Optional.of(entered(name).strip()).filter(it -> !it.isEmpty());
     }

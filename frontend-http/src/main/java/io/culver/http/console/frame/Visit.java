@@ -144,6 +144,11 @@ public final class Visit {
         return backend.certificates();
     }
 
+    /** As {@link Backend#unusableCertificates}. */
+    public long unusableCertificates() {
+        return backend.unusableCertificates();
+    }
+
     public Request request() {
         return request;
     }
@@ -236,7 +241,10 @@ public final class Visit {
 
     /** Whether the caller's rights as an administrator cover this operation. */
     public boolean administers(Class<? extends Operation<?, ?>> operation) {
-        Description description = new OperationType(operation).description();
+        return administers(new OperationType(operation).description());
+    }
+
+    public boolean administers(Description description) {
         return has(description.right() == Right.TOKEN ? Right.LOOKUP : description.right())
                 && (description.reads() || !caller.orElseThrow().readOnly());
     }

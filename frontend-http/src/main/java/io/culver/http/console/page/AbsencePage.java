@@ -15,6 +15,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The absence note. Its days are the reader's: it ends when the last one does. */
 final class AbsencePage {
@@ -43,11 +45,21 @@ final class AbsencePage {
 
     private static Response save(Visit visit) {
         Form form = visit.form();
+        Absence stored = visit.run(new ShowAbsence(visit.account()));
+        // The page asks the user to save a note that another program has stopped.
+        boolean isStopped = stored.on() && !stored.running();
+        if (!isStopped
+                && Stream.of("on", "from", "until", "subject", "text").noneMatch(form::isChanged)) {
+            return visit.done("/absence", "unchanged");
+        }
         boolean isOn = form.has("on");
+        Function<LocalDate, Instant> begin = it -> it.atStartOfDay(form.zone()).toInstant();
         Optional<Instant> from =
-                form.date("from").map(it -> it.atStartOfDay(form.zone()).toInstant());
+                form.isChanged("from") ? form.date("from").map(begin) : stored.from();
         Optional<Instant> until =
-                form.date("until").map(it -> it.plusDays(1).atStartOfDay(form.zone()).toInstant());
+                form.isChanged("until")
+                        ? form.date("until").map(it -> it.plusDays(1)).map(begin)
+                        : stored.until();
         if (isOn && form.text("text").isEmpty()) {
             throw Form.missing("text");
         }
@@ -59,8 +71,8 @@ final class AbsencePage {
                         new SetAbsence(
                                 visit.account(),
                                 isOn ? Switch.ON : Switch.OFF,
-                                Optional.of(form.entered("subject")),
-                                Optional.of(form.entered("text").replace("\r\n", "\n")),
+                                form.changed("subject"),
+                                form.changed("text").map(it -> it.replace("\r\n", "\n")),
                                 from,
                                 until));
         return visit.done("/absence", isOn ? "absence-on" : "absence-off");

@@ -1,13 +1,16 @@
 package io.culver.http.console.page;
 
+import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import io.culver.model.LoginName;
+import io.culver.model.Secret;
 import io.culver.node.account.ChangeQuota;
 import io.culver.node.account.DisableAccount;
 import io.culver.node.account.EnableAccount;
 import io.culver.node.account.QuotaAmount;
+import io.culver.node.account.SetPassword;
 import io.culver.node.account.ShowAccount;
 import io.culver.node.login.ListLogins;
 import io.culver.node.login.ShowSecondFactor;
@@ -16,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** An account at one glance: what support sees first. */
+/** An account on one page: its state, and for administrators its settings. */
 final class AccountPage {
     private static final int LATEST_CHANGES = 5;
 
@@ -24,12 +27,13 @@ final class AccountPage {
             List.of(
                     Route.get("/account", AccountPage::show),
                     Route.post("/account/quota", AccountPage::setQuota, AccountPage::show),
+                    Route.post("/account/password", AccountPage::setPassword, AccountPage::show),
                     Route.post("/account/disable", AccountPage::disable, AccountPage::show),
                     Route.post("/account/enable", AccountPage::enable, AccountPage::show));
 
     private AccountPage() {}
 
-    private static Response show(Visit visit) {
+    static Response show(Visit visit) {
         LoginName name = visit.account();
         ShowAccount.Shown account = visit.run(new ShowAccount(name));
         boolean isReadable = account.storage().isPresent();
@@ -49,15 +53,24 @@ final class AccountPage {
     }
 
     private static Response setQuota(Visit visit) {
-        QuotaAmount storage = visit.form().requiredTyped("storage", QuotaAmount::new);
+        Optional<QuotaAmount> storage = Amounts.changed(visit.form(), "storage", "default");
+        if (storage.isEmpty()) {
+            return visit.done("/account", "unchanged");
+        }
         var _ =
                 visit.run(
                         new ChangeQuota(
-                                visit.account(),
-                                Optional.of(storage),
-                                Optional.empty(),
-                                Optional.empty()));
+                                visit.account(), storage, Optional.empty(), Optional.empty()));
         return visit.done("/account", "saved");
+    }
+
+    private static Response setPassword(Visit visit) {
+        Secret password = visit.form().required("new", Secret.class);
+        if (!visit.form().entered("new").equals(visit.form().entered("repeated"))) {
+            throw Failure.in("repeated", "security.not-repeated").refusal();
+        }
+        var _ = visit.run(SetPassword.of(visit.account(), password));
+        return visit.done("/account", "password-changed");
     }
 
     private static Response disable(Visit visit) {

@@ -66,6 +66,11 @@ public record AccountTable(
         return total.exact() && total.accounts() <= Paged.MOST;
     }
 
+    public static boolean isFull(ListedAccount account) {
+        return Stream.concat(account.storage().stream(), account.messages().stream())
+                .anyMatch(it -> Amounts.isFull(it.used(), it.limit()));
+    }
+
     /** An address with the same selection. */
     public String link(String path, Order by) {
         return Link.to(path, "domain", domain, "q", text, "filter", filter, "order", by);

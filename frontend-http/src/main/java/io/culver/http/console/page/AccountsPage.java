@@ -11,6 +11,7 @@ import io.culver.model.Secret;
 import io.culver.node.account.AddAccounts;
 import io.culver.node.account.UndeleteAccount;
 import io.culver.node.api.StoredFile;
+import io.culver.node.listing.ListDeletedAccounts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,8 @@ public final class AccountsPage {
                             .orElse(visit -> visit.show("accounts", Map.of())),
                     Route.get("/accounts/csv", visit -> AccountTable.of(visit).csv()),
                     Route.post("/accounts/several", SeveralAccounts::act, AccountsPage::list),
-                    Route.get("/accounts/undelete", AccountsPage::deleted),
+                    Route.get("/accounts/undelete", AccountsPage::deleted)
+                            .orElse(visit -> visit.show("undelete", Map.of())),
                     Route.post("/accounts/undelete", AccountsPage::undelete, AccountsPage::deleted),
                     Route.get("/accounts/add", AccountsPage::form),
                     Route.post("/accounts/add", AccountsPage::add, AccountsPage::form),
@@ -38,7 +40,18 @@ public final class AccountsPage {
     }
 
     private static Response deleted(Visit visit) {
-        return visit.show("undelete", Map.of());
+        Listing<ListDeletedAccounts.Deleted> deleted =
+                Listing.of(
+                        visit.form().text("after"),
+                        1,
+                        (after, _) -> {
+                            var page =
+                                    visit.run(
+                                            new ListDeletedAccounts(
+                                                    after, Optional.of(Listing.SIZE)));
+                            return new Listing<>(page.accounts(), page.next());
+                        });
+        return visit.show("undelete", Map.of("deleted", deleted));
     }
 
     private static Response undelete(Visit visit) {
@@ -52,7 +65,7 @@ public final class AccountsPage {
     }
 
     private static Response add(Visit visit) {
-        LoginName name = visit.form().requiredTyped("name", LoginName::new);
+        LoginName name = TypedAddress.inKnownDomain(visit, "name");
         var _ = visit.run(AddAccounts.of(name, visit.form().required("password", Secret.class)));
         return Response.seeOther(Link.to("/account", "account", name, "done", "account-added"));
     }

@@ -1,5 +1,9 @@
 package io.culver.http.console.page;
 
+import io.culver.http.console.frame.Form;
+import io.culver.node.account.QuotaAmount;
+import java.util.Optional;
+
 /** Limits in the fields of forms. */
 public final class Amounts {
     private static final String UNITS = "KMGT";
@@ -13,5 +17,18 @@ public final class Amounts {
         return unit == 0
                 ? String.valueOf(octets)
                 : (octets >> (10 * unit)) + UNITS.substring(unit - 1, unit);
+    }
+
+    /** Absent if the field is unchanged, or if the form lacks it. */
+    static Optional<QuotaAmount> changed(Form form, String field, String ifEmpty) {
+        return form.changed(field)
+                .map(_ -> form.typed(field, QuotaAmount::new).orElse(new QuotaAmount(ifEmpty)));
+    }
+
+    /**
+     * Mail is refused before the last octet is used, so less than a hundredth counts as no room.
+     */
+    public static boolean isFull(long used, Optional<Long> limit) {
+        return limit.filter(it -> used >= it - it / 100).isPresent();
     }
 }

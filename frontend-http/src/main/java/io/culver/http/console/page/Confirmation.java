@@ -1,7 +1,9 @@
 package io.culver.http.console.page;
 
+import gg.jte.Content;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
+import io.culver.http.web.Response;
 import java.util.Map;
 
 /** Asks before a change that cannot be taken back. */
@@ -18,16 +20,17 @@ final class Confirmation {
         return visit ->
                 visit.form().has("confirmed")
                         ? change.answer(visit)
-                        : visit.show(
-                                "confirm",
-                                Map.of(
-                                        "question",
-                                        visit.words()
-                                                .say(
-                                                        "confirm." + name,
-                                                        visit.form().all(about, String.class)),
-                                        "back",
-                                        back(visit)));
+                        : ask(
+                                visit,
+                                visit.words()
+                                        .say(
+                                                "confirm." + name,
+                                                visit.form().all(about, String.class)));
+    }
+
+    /** The page with the question. */
+    static Response ask(Visit visit, Content question) {
+        return visit.show("confirm", Map.of("question", question, "back", back(visit)));
     }
 
     private static String back(Visit visit) {

@@ -28,6 +28,7 @@ import io.culver.node.file.DeleteFile;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Domains with their limits. */
 final class DomainsPage {
@@ -101,24 +102,26 @@ final class DomainsPage {
     private static Response change(Visit visit) {
         Form form = visit.form();
         DomainName domain = domain(visit);
+        if (Stream.of(
+                        "displayName",
+                        "storage",
+                        "messages",
+                        "mailboxes",
+                        "maxAccounts",
+                        "maxStorage")
+                .noneMatch(form::isChanged)) {
+            return done(visit, "unchanged");
+        }
         return saved(
                 visit,
                 new ChangeDomain(
                         domain,
-                        Optional.of(form.entered("displayName").strip()),
-                        amount(form, "storage", "default"),
-                        amount(form, "messages", "default"),
-                        amount(form, "mailboxes", "default"),
-                        amount(form, "maxAccounts", "unlimited"),
-                        amount(form, "maxStorage", "unlimited")));
-    }
-
-    /** Absent if the form lacks the field, as for callers who may not change it. */
-    private static Optional<QuotaAmount> amount(Form form, String field, String ifEmpty) {
-        return form.fields().containsKey(field)
-                ? form.typed(field, QuotaAmount::new)
-                        .or(() -> Optional.of(new QuotaAmount(ifEmpty)))
-                : Optional.empty();
+                        form.changed("displayName").map(String::strip),
+                        Amounts.changed(form, "storage", "default"),
+                        Amounts.changed(form, "messages", "default"),
+                        Amounts.changed(form, "mailboxes", "default"),
+                        Amounts.changed(form, "maxAccounts", "unlimited"),
+                        Amounts.changed(form, "maxStorage", "unlimited")));
     }
 
     private static Response remove(Visit visit) {
@@ -142,12 +145,15 @@ final class DomainsPage {
 
     private static Response brand(Visit visit) {
         Form form = visit.form();
+        if (Stream.of("brand", "colour", "noLogo").noneMatch(form::isChanged)) {
+            return done(visit, "unchanged");
+        }
         return saved(
                 visit,
                 new SetBrand(
                         domain(visit),
-                        Optional.of(form.entered("brand").strip()),
-                        Optional.of(form.entered("colour").strip()),
+                        form.changed("brand").map(String::strip),
+                        form.changed("colour").map(String::strip),
                         Optional.empty(),
                         form.has("noLogo")));
     }
@@ -179,8 +185,11 @@ final class DomainsPage {
 
     private static Response saved(Visit visit, Operation<?, ?> change) {
         var _ = visit.run(change);
-        return Response.seeOther(
-                Link.to("/domains/show", "domain", domain(visit), "done", "saved"));
+        return done(visit, "saved");
+    }
+
+    private static Response done(Visit visit, String notice) {
+        return Response.seeOther(Link.to("/domains/show", "domain", domain(visit), "done", notice));
     }
 
     private static DomainName domain(Visit visit) {

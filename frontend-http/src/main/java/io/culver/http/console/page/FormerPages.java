@@ -6,7 +6,7 @@ import io.culver.http.web.Response;
 import java.util.Map;
 import java.util.Optional;
 
-/** Leads from the addresses that pages had in version 0.3 to their successors. */
+/** Leads from the addresses that pages had in earlier versions to their successors. */
 public final class FormerPages {
     private static final Map<String, String> SUCCESSORS =
             Map.of(
@@ -14,6 +14,8 @@ public final class FormerPages {
                     "/timeline",
                     "/past(/messages|/restore)?|/story",
                     "/timeline$0",
+                    "/manage",
+                    "/account",
                     "/history",
                     "/timeline/changes",
                     "/history/.*|/devices(/end)?",

@@ -15,14 +15,12 @@ import io.culver.node.listing.SetPerson;
 import io.culver.node.transfer.ExportMail;
 import io.culver.node.transfer.ImportMail;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** What an administrator does to one account: its names, its mail as files, and its end. */
 final class ManagePage {
     static final List<Route> ROUTES =
             List.of(
-                    Route.get("/manage", ManagePage::show),
                     post("person", ManagePage::setPerson),
                     post("alias", visit -> alias(visit, "alias", false)),
                     post("unalias", visit -> alias(visit, "removed", true)),
@@ -36,16 +34,15 @@ final class ManagePage {
     private ManagePage() {}
 
     private static Route post(String name, Route.Page change) {
-        return Route.post("/manage/" + name, change, ManagePage::show);
-    }
-
-    private static Response show(Visit visit) {
-        return visit.show("manage", Map.of("account", visit.run(new ShowAccount(visit.account()))));
+        return Route.post("/manage/" + name, change, AccountPage::show);
     }
 
     private static Response setPerson(Visit visit) {
+        if (!visit.form().isChanged("person")) {
+            return visit.done("/account", "unchanged");
+        }
         var _ = visit.run(new SetPerson(visit.account(), visit.form().entered("person")));
-        return visit.done("/manage", "saved");
+        return visit.done("/account", "saved");
     }
 
     private static Response alias(Visit visit, String field, boolean removes) {
@@ -53,21 +50,22 @@ final class ManagePage {
                 visit.run(
                         new ChangeAlias(
                                 visit.account(),
-                                visit.form().requiredTyped(field, LoginName::new),
+                                removes
+                                        ? visit.form().required(field, LoginName.class)
+                                        : TypedAddress.in(visit, field),
                                 removes));
-        return visit.done("/manage", "saved");
+        return visit.done("/account", "saved");
     }
 
     private static Response rename(Visit visit) {
-        LoginName next = visit.form().requiredTyped("newName", LoginName::new);
+        LoginName next = TypedAddress.inKnownDomain(visit, "newName");
         var _ = visit.run(new RenameAccount(visit.account(), next, visit.form().has("keep")));
-        return Response.seeOther(Link.to("/manage", "account", next, "done", "saved"));
+        return Response.seeOther(Link.to("/account", "account", next, "done", "saved"));
     }
 
     private static Response delete(Visit visit) {
         var _ = visit.run(new DeleteAccount(visit.account(), false));
-        return Response.seeOther(
-                Link.to("/accounts/undelete", "name", visit.account(), "done", "deleted"));
+        return Response.seeOther(Link.to("/accounts/undelete", "done", "deleted"));
     }
 
     private static Response erase(Visit visit) {

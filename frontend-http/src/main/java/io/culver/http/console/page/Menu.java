@@ -2,7 +2,6 @@ package io.culver.http.console.page;
 
 import io.culver.http.console.frame.Visit;
 import io.culver.node.access.ListAdministrators;
-import io.culver.node.account.RenameAccount;
 import io.culver.node.account.ShowAccount;
 import io.culver.node.api.Operation;
 import io.culver.node.cluster.ShowCluster;
@@ -39,8 +38,7 @@ public final class Menu {
                     new Item("security", ShowSecondFactor.class),
                     new Item("absence", ShowAbsence.class),
                     new Item("filters", ListRules.class),
-                    new Item("sharing", ListShares.class),
-                    new Item("manage", RenameAccount.class));
+                    new Item("sharing", ListShares.class));
     private static final List<Item> ADMINISTRATION =
             List.of(
                     new Item("attention", ShowDomainAudit.class),

@@ -3,6 +3,7 @@ package io.culver.http.console.page;
 import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Form;
 import io.culver.http.console.frame.Visit;
+import io.culver.http.console.text.Words;
 import io.culver.http.web.Response;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
@@ -18,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** One action on the ticked accounts of the table. Each has its own outcome. */
+/** One action on the ticked accounts of the table, after a question. Each has its own outcome. */
 public final class SeveralAccounts {
     /** More than a page of the table has. */
     private static final int MOST = 200;
@@ -38,22 +39,31 @@ public final class SeveralAccounts {
         if (ticked.isEmpty() || ticked.size() > MOST) {
             throw Failure.of(400, ticked.isEmpty() ? "error.none-ticked" : "error.limit").refusal();
         }
-        return switch (form.required("what", Action.class)) {
-            case DISABLE -> each(visit, ticked, DisableAccount::new);
-            case ENABLE -> each(visit, ticked, EnableAccount::new);
+        Action action =
+                form.optional("what", Action.class)
+                        .orElseThrow(() -> Failure.of(400, "accounts.no-action").refusal());
+        boolean locksOut = action == Action.DISABLE || action == Action.DELETE;
+        if (locksOut && visit.ownAccount().filter(ticked::contains).isPresent()) {
+            throw Failure.of(400, "accounts.not-your-own").refusal();
+        }
+        Function<LoginName, Operation<?, ?>> operation = operation(action, form);
+        if (form.has("confirmed")) {
+            return each(visit, ticked, operation);
+        }
+        String question = Words.key("confirm.several", action);
+        return Confirmation.ask(
+                visit, visit.words().say(question, ticked.size(), ticked, form.entered("storage")));
+    }
+
+    private static Function<LoginName, Operation<?, ?>> operation(Action action, Form form) {
+        return switch (action) {
+            case DISABLE -> DisableAccount::new;
+            case ENABLE -> EnableAccount::new;
             case QUOTA -> {
                 var storage = Optional.of(form.requiredTyped("storage", QuotaAmount::new));
-                yield each(
-                        visit,
-                        ticked,
-                        it -> new ChangeQuota(it, storage, Optional.empty(), Optional.empty()));
+                yield it -> new ChangeQuota(it, storage, Optional.empty(), Optional.empty());
             }
-            case DELETE ->
-                    Confirmation.before(
-                                    "delete",
-                                    "ticked",
-                                    _ -> each(visit, ticked, it -> new DeleteAccount(it, false)))
-                            .answer(visit);
+            case DELETE -> it -> new DeleteAccount(it, false);
         };
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.culver.http.console.page.AccountTable;
+import io.culver.http.console.page.Concern;
 import io.culver.http.console.page.SeveralAccounts;
 import io.culver.http.console.page.SharingPage;
 import io.culver.model.MailError;
@@ -16,6 +17,7 @@ import io.culver.node.account.ShowAccount;
 import io.culver.node.api.Right;
 import io.culver.node.cluster.ClusterState;
 import io.culver.node.event.domain.EventKind;
+import io.culver.node.listing.ListedAccount;
 import io.culver.node.past.ChangeAuthor;
 import io.culver.node.past.HistoryChange;
 import io.culver.node.past.TimelineRow;
@@ -53,6 +55,9 @@ class LanguageTest {
                     Map.entry("undelivered", Undelivered.Reason.class),
                     Map.entry("right", Right.class),
                     Map.entry("receivers.kind", EventKind.class),
+                    Map.entry("accounts.role", ListedAccount.Role.class),
+                    Map.entry("attention.severity", Concern.Severity.class),
+                    Map.entry("confirm.several", SeveralAccounts.Action.class),
                     Map.entry("alarms", LoginAlarm.Kind.class),
                     Map.entry("app-passwords.access", AppPassword.Access.class),
                     Map.entry("by", ChangeAuthor.Kind.class),
@@ -112,6 +117,7 @@ class LanguageTest {
         assertEquals(
                 Set.of(
                         "account.mail.open",
+                        "attention.severity.fine",
                         "error.mail.open",
                         "history.reserve",
                         "receivers.kind.lost",
