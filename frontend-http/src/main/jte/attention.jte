@@ -19,6 +19,7 @@
     @for(var it : domains)
         <section class="card card-body">
             <h2><a href="${Link.to("/domains/show", "domain", it.domain())}">${t.name(it.domain())}</a></h2>
+            @if(it.suspended())<p>@template.part.badge(v, "suspension.mark", "warning")</p>@endif
             <dl class="facts">
                 <div>
                     <dt>${t.text("accounts.title")}</dt>

@@ -8,7 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.page.Pages;
+import io.culver.model.LoginName;
+import io.culver.node.MailboxNode;
+import io.culver.standalone.StoreKeys;
 import io.culver.standalone.http.ServedApi.Answer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** An administrator's day. Each test has a domain of its own, with Eve and her administrator. */
 @Tag("slow")
@@ -257,6 +262,7 @@ class AdministratorPagesTest extends JmapFixture {
         assertTrue(ShownForm.in(refused, "/manage/rename").fields().containsKey("keep"));
 
         own.post("/manage/alias", "account", eve, "alias", "info");
+        assertSays(own.post("/manage/alias", "account", boss, "alias", "info"), eve);
         var _ = api.administrator(eve, true, false, "elsewhere.example");
         assertSays(
                 own.get("/accounts"),
@@ -303,6 +309,25 @@ class AdministratorPagesTest extends JmapFixture {
         Answer page = own.get("/");
         assertSays(page, domain + " Accounts 2", "2 accounts are full");
         assertLacks(page, ada.name(), "Deliveries", "backup", "certificate");
+    }
+
+    @Test
+    void manyAccountsAreCountedInTheBackground(@TempDir Path data) throws IOException {
+        try (var large = JmapUser.serve(data, StoreKeys.MEMORY)) {
+            MailboxNode node = large.server.node().orElseThrow();
+            for (int i = 0; i < 250; i++) {
+                var _ = node.core().accounts().accounts().findOrAdd(new LoginName("user" + i));
+            }
+            var browser = new Browser(large);
+            assertSays(
+                    browser.post(
+                            "/login/token", "token", large.administrator("root", false, false)),
+                    "not counted yet");
+            node.rounds().stream()
+                    .filter(it -> it.name().equals("account-totals"))
+                    .forEach(it -> WholeAccountContract.runOnce(node, it));
+            assertSays(browser.get("/"), "Accounts 250");
+        }
     }
 
     @Test

@@ -204,7 +204,7 @@ abstract class WholeAccountContract {
                 .ifPresent(it -> assertTrue(it.runIfDue(clock.instant().plus(Duration.ofDays(7)))));
     }
 
-    private static void runOnce(MailboxNode node, Round round) {
+    static void runOnce(MailboxNode node, Round round) {
         var hasRun = new AtomicBoolean();
         Consumer<Pass> once =
                 pass -> {

@@ -40,17 +40,13 @@ public final class AccountsPage {
     }
 
     private static Response deleted(Visit visit) {
-        Listing<ListDeletedAccounts.Deleted> deleted =
-                Listing.of(
-                        visit.form().text("after"),
-                        1,
-                        (after, _) -> {
-                            var page =
-                                    visit.run(
-                                            new ListDeletedAccounts(
-                                                    after, Optional.of(Listing.SIZE)));
-                            return new Listing<>(page.accounts(), page.next());
-                        });
+        Listing.Source<ListDeletedAccounts.Deleted> source =
+                (after, _) -> {
+                    var page = visit.run(new ListDeletedAccounts(after, Optional.of(Listing.SIZE)));
+                    return new Listing<>(page.accounts(), page.next());
+                };
+        // Each call scans all deletions, so the first that finds any is enough.
+        var deleted = Listing.of(visit.form().text("after"), 1, source);
         return visit.show("undelete", Map.of("deleted", deleted));
     }
 

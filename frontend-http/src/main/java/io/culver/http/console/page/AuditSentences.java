@@ -32,7 +32,8 @@ public record AuditSentences(Words words) {
         List<Content> values = new ArrayList<>();
         for (AuditValue it : line.values()) {
             String key = "audit.value." + it.name();
-            if (words.language().has(key)) { // a later version may record more
+            boolean isInSentence = it.name().equals("state") && !line.action().startsWith("set-");
+            if (!isInSentence && words.language().has(key)) { // a later version may record more
                 values.add(words.say(key, value(it, line)));
             }
         }

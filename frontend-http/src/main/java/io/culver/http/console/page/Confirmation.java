@@ -5,6 +5,7 @@ import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import java.util.Map;
+import java.util.Optional;
 
 /** Asks before a change that cannot be taken back. */
 final class Confirmation {
@@ -34,10 +35,9 @@ final class Confirmation {
     }
 
     private static String back(Visit visit) {
+        Optional<String> before =
+                visit.request().header("referer").map(it -> it.replaceFirst("^https?://[^/]*", ""));
         return LoginPage.next(
-                visit.request()
-                        .header("referer")
-                        .map(it -> it.replaceFirst("^https?://[^/]*", ""))
-                        .filter(it -> Pages.find("GET", it.replaceFirst("\\?.*", "")).isPresent()));
+                before.filter(it -> Pages.find("GET", it.replaceFirst("\\?.*", "")).isPresent()));
     }
 }

@@ -2,7 +2,6 @@ package io.culver.http.console.page;
 
 import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Visit;
-import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.node.group.ShowAddress;
 import io.grpc.StatusRuntimeException;
@@ -21,7 +20,11 @@ public final class TakenAddress {
         }
         try {
             return Stream.of("alias", "newName", "address", "name")
-                    .flatMap(field -> visit.form().typed(field, LoginName::new).stream())
+                    .flatMap(field ->
+                            visit
+                                    .form()
+                                    .typed(field, text -> TypedAddress.completed(visit, text))
+                                    .stream())
                     .findFirst()
                     .map(address -> visit.run(new ShowAddress(address)));
         } catch (MailException | Failure.Refusal | StatusRuntimeException _) {

@@ -16,13 +16,16 @@ final class TypedAddress {
     private TypedAddress() {}
 
     /** The administrator of one domain may leave the domain out. */
+    static LoginName completed(Visit visit, String text) {
+        List<DomainName> own = visit.caller().orElseThrow().domains();
+        return new LoginName(
+                own.size() == 1 && !text.contains("@") ? text + "@" + own.getFirst() : text);
+    }
+
+    /** Refuses a name outside the caller's domains. */
     static LoginName in(Visit visit, String field) {
         List<DomainName> own = visit.caller().orElseThrow().domains();
-        String suffix = own.size() == 1 ? "@" + own.getFirst() : "";
-        LoginName name =
-                visit.form()
-                        .requiredTyped(
-                                field, it -> new LoginName(it.contains("@") ? it : it + suffix));
+        LoginName name = visit.form().requiredTyped(field, it -> completed(visit, it));
         if (!own.isEmpty() && DomainName.of(name).filter(own::contains).isEmpty()) {
             throw Failure.in(field, "accounts.not-your-domain").refusal();
         }
