@@ -7,6 +7,7 @@
 @import io.culver.node.login.ListLogins
 @import io.culver.node.login.ListSessions
 @import io.culver.node.login.RemoveSecondFactor
+@import io.culver.node.login.ShowDemands
 @import io.culver.node.login.ShowSecondFactor
 @import io.culver.node.past.HistoryChange
 @import java.util.List
@@ -16,6 +17,7 @@
 @param Words t
 @param ShowAccount.Shown account
 @param ShowSecondFactor.Shown factor
+@param ShowDemands.Shown demands
 @param ListLogins.History logins
 @param ListSessions.Listed sessions
 @param List<HistoryChange> changes
@@ -90,6 +92,7 @@
                 </div>
             @endif
         `)
+        @template.part.demands(v, demands, account.hasPassword(), "/security/demand?overview=yes")
         @template.part.manage(v, account)
     @endif
 `)

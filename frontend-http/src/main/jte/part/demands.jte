@@ -5,6 +5,7 @@
 @param Visit v
 @param ShowDemands.Shown demands
 @param boolean hasPassword
+@param String action = "/security/demand"
 
 !{var t = v.words();}
 @if(!v.isOwn() && (hasPassword || demands.signOn().isPresent()))
@@ -18,14 +19,14 @@
                         <div class="details">${t.text("demand.programs")}</div>
                     </div>
                     @if(v.may(DemandPassword.class))
-                        @template.part.button(v, action = v.action("/security/demand", "state", isDemanded ? "off" : "on"),
+                        @template.part.button(v, action = v.action(action, "state", isDemanded ? "off" : "on"),
                             label = isDemanded ? "demand.waive" : "demand.make", kind = "outline-primary")
                     @endif
                 </li>
             @endif
             @if(demands.signOn().isPresent())
                 @template.part.removable(v, t.say("demand.sign-on", demands.signOn().get()),
-                    v.action("/security/demand", "sign-on", "yes", "state", "off"), null, v.may(DemandSignOn.class), "demand.waive-sign-on")
+                    v.action(action, "sign-on", "yes", "state", "off"), null, v.may(DemandSignOn.class), "demand.waive-sign-on")
             @endif
         </ul>
     `)

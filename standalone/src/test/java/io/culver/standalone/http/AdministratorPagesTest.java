@@ -259,6 +259,10 @@ class AdministratorPagesTest extends JmapFixture {
         assertFalse(api.logIn(eve, "battery staple").isEmpty());
 
         Answer refused = own.post("/account/quota", "account", eve, "storage", "much");
+        assertSays(
+                own.post(Browser.form(refused, "Demand a new password")),
+                "Saved",
+                "Save the quota");
         assertTrue(ShownForm.in(refused, "/manage/rename").fields().containsKey("keep"));
 
         own.post("/manage/alias", "account", eve, "alias", "info");

@@ -40,16 +40,21 @@ final class AccountPage {
         return visit.show(
                 "account",
                 Map.of(
-                        "account", account,
-                        "factor", visit.run(new ShowSecondFactor(name)),
-                        "logins", visit.run(new ListLogins(name)),
-                        "sessions", SafetyPage.sessions(visit),
+                        "account",
+                        account,
+                        "factor",
+                        visit.run(new ShowSecondFactor(name)),
+                        "demands",
+                        SecurityPage.demands(visit),
+                        "logins",
+                        visit.run(new ListLogins(name)),
+                        "sessions",
+                        SafetyPage.sessions(visit),
                         "changes",
-                                isReadable && visit.may(ShowHistory.class)
-                                        ? HistoryPage.changes(
-                                                        visit, Optional.empty(), LATEST_CHANGES)
-                                                .entries()
-                                        : List.of()));
+                        isReadable && visit.may(ShowHistory.class)
+                                ? HistoryPage.changes(visit, Optional.empty(), LATEST_CHANGES)
+                                        .entries()
+                                : List.of()));
     }
 
     private static Response setQuota(Visit visit) {

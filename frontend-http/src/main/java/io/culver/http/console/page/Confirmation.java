@@ -18,15 +18,14 @@ final class Confirmation {
      * @param about the field whose values the question names
      */
     static Route.Page before(String name, String about, Route.Page change) {
-        return visit ->
-                visit.form().has("confirmed")
-                        ? change.answer(visit)
-                        : ask(
-                                visit,
-                                visit.words()
-                                        .say(
-                                                "confirm." + name,
-                                                visit.form().all(about, String.class)));
+        return visit -> {
+            if (visit.form().has("confirmed")) {
+                return change.answer(visit);
+            }
+            return ask(
+                    visit,
+                    visit.words().say("confirm." + name, visit.form().all(about, String.class)));
+        };
     }
 
     /** The page with the question. */

@@ -69,7 +69,7 @@ final class SecurityPage {
                 visit.form().has("sign-on")
                         ? visit.run(new DemandSignOn(visit.account(), state))
                         : visit.run(new DemandPassword(visit.account(), state));
-        return visit.done("/security", "saved");
+        return visit.done(visit.form().has("overview") ? "/account" : "/security", "saved");
     }
 
     private static Response begin(Visit visit) {
