@@ -31,8 +31,14 @@ public sealed interface Origin {
      *
      * @param by the caller over HTTP; absent for a command
      * @param isUser whether the caller is the account's user, and no administrator
+     * @param undoes present if its changes take back rows of the timeline
      */
-    record Operator(Optional<LoginName> by, boolean isUser) implements Origin {
+    record Operator(Optional<LoginName> by, boolean isUser, Optional<Undone> undoes)
+            implements Origin {
+        public Operator(Optional<LoginName> by, boolean isUser) {
+            this(by, isUser, Optional.empty());
+        }
+
         /** A command on the server. */
         public Operator() {
             this(Optional.empty(), false);
@@ -48,4 +54,7 @@ public sealed interface Origin {
     record Client(String program, Optional<InetAddress> address) {
         public static final Client UNKNOWN = new Client("", Optional.empty());
     }
+
+    /** The first and last entry of the rows that an operation takes back, in the same log. */
+    record Undone(long first, long last) {}
 }

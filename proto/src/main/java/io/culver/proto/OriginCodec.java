@@ -28,10 +28,12 @@ public final class OriginCodec {
                     message.setKind(Kind.DELIVERY).setSession(session).build();
             case Origin.Filter(var session) ->
                     message.setKind(Kind.FILTER).setSession(session).build();
-            case Origin.Operator(var by, var isUser) ->
+            case Origin.Operator(var by, var isUser, var undoes) ->
                     message.setKind(Kind.OPERATOR)
                             .setCaller(by.map(LoginName::value).orElse(""))
                             .setByUser(isUser)
+                            .setUndoesFirst(undoes.map(Origin.Undone::first).orElse(0L))
+                            .setUndoesLast(undoes.map(Origin.Undone::last).orElse(0L))
                             .build();
         };
     }
@@ -55,9 +57,17 @@ public final class OriginCodec {
                             new Origin.Client(message.getProgram(), address(message.getAddress())));
             case DELIVERY -> new Origin.Delivery(message.getSession());
             case FILTER -> new Origin.Filter(message.getSession());
-            case OPERATOR -> new Origin.Operator(caller(message.getCaller()), message.getByUser());
+            case OPERATOR ->
+                    new Origin.Operator(
+                            caller(message.getCaller()), message.getByUser(), undone(message));
             case KIND_UNSPECIFIED, UNRECOGNIZED -> Origin.UNKNOWN;
         };
+    }
+
+    private static Optional<Origin.Undone> undone(ModelProto.Origin message) {
+        return message.getUndoesFirst() == 0
+                ? Optional.empty()
+                : Optional.of(new Origin.Undone(message.getUndoesFirst(), message.getUndoesLast()));
     }
 
     private static Optional<LoginName> caller(String name) {

@@ -36,6 +36,9 @@ public interface Output {
     /** Whether sizes are also shown in MiB and the like. See {@link Description#units}. */
     boolean hasUnits();
 
+    /** Whether a person reads the lines, so that their form need not suit programs. */
+    boolean isTerminal();
+
     /** Whether {@code --json} was given. See {@link Description#json}. */
     boolean isJson();
 

@@ -40,7 +40,7 @@ record LossNotice(Letterhead head, NoticeText.Words words, List<Loss> losses) {
     /** The messages of these losses; one that was in several mailboxes counts once. */
     static long count(List<Loss> losses) {
         EmailSet all = new EmailSet();
-        losses.forEach(it -> all.addAll(it.emails()));
+        losses.forEach(it -> all.addAll(it.gone()));
         return all.size();
     }
 
@@ -124,7 +124,7 @@ record LossNotice(Letterhead head, NoticeText.Words words, List<Loss> losses) {
         List<String> lines = new ArrayList<>();
         for (Loss it : named) {
             String folder = it.mailbox().isInbox() ? words.inbox() : harmless(it.mailbox().value());
-            lines.add(words.loss().formatted(it.messages(), folder, device(it.author())));
+            lines.add(words.loss().formatted(it.gone().size(), folder, device(it.author())));
         }
         long more = count(losses) - count(named);
         if (more > 0) {

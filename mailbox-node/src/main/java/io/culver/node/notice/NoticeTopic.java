@@ -102,6 +102,7 @@ public final class NoticeTopic implements Topic {
                 timelines.losses(account).stream()
                         .filter(it -> !it.wasDiscarded() && !it.last().isBefore(count.first()))
                         .filter(it -> it.author().origin() instanceof Origin.Login)
+                        .filter(it -> !it.gone().isEmpty())
                         .filter(it -> !skipsPop3 || !Removals.isPop3(it.author().origin()))
                         .toList();
         if (LossNotice.count(losses) >= config.messages()) {

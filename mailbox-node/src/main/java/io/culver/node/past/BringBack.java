@@ -2,6 +2,8 @@ package io.culver.node.past;
 
 import io.culver.model.EmailId;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -10,13 +12,18 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
-import io.culver.node.past.history.MissingMail;
 import io.culver.node.past.history.RestoreMail;
+import io.culver.node.past.timeline.Found;
+import io.culver.node.past.timeline.MissingMail;
+import io.culver.node.past.timeline.Reading;
+import io.culver.node.past.timeline.RowName;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Fails as {@link RestoreMail} does. Losses that are over, or unknown, bring nothing back. */
 @Description(
@@ -34,7 +41,8 @@ public record BringBack(
         @Argument(
                         option = "--loss",
                         label = "ID",
-                        text = "Only this loss of account missing. May be repeated.")
+                        text =
+                                "Only this loss of account missing, or row of the timeline. May be repeated.")
                 List<String> losses,
         @Argument(
                         option = "--mailbox",
@@ -58,11 +66,25 @@ public record BringBack(
 
     @Override
     public Recovery run(Call<PastTopic> on, Consumer<Recovery> progress) {
-        losses.forEach(it -> ListMissing.requireId("losses", it));
-        var choice =
-                new MissingMail.Choice(Set.copyOf(losses), mailbox, since, Set.copyOf(emailIds));
-        return Recovery.of(
-                this, on, progress, (id, run) -> on.topic().missing().bringBack(id, choice, run));
+        List<RowId> rows = losses.stream().map(it -> RowId.in("losses", it)).toList();
+        var view = TimelineView.of(this, on, account, on.accounts().find(account));
+        List<Reading.Source> sources = rows.stream().map(view::source).distinct().toList();
+        if (sources.size() > 1) {
+            throw new MailException(
+                    MailError.INVALID, "arguments.losses: give the rows of one owner at a time");
+        }
+        Reading.Source source = sources.isEmpty() ? view.reading().own() : sources.getFirst();
+        Set<RowName> names = rows.stream().map(RowId::name).collect(Collectors.toSet());
+        var choice = new MissingMail.Choice(names, mailbox, since, Set.copyOf(emailIds));
+        MissingMail missing = on.topic().missing();
+        List<TimelineRow.Copies> copies = new ArrayList<>();
+        Recovery.Work work =
+                (_, run) -> {
+                    Found found = missing.chosen(view.reading(), source, choice);
+                    copies.addAll(view.copies(found));
+                    return missing.bringBack(found, choice, run);
+                };
+        return Recovery.in(source.account(), this, on, progress, work).with(copies);
     }
 
     @Override

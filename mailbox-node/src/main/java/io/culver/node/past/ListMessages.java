@@ -1,6 +1,7 @@
 package io.culver.node.past;
 
 import io.culver.mailbox.domain.NewMessage;
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.node.api.Argument;
@@ -12,9 +13,11 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Paged;
 import io.culver.node.api.Right;
 import io.culver.node.api.WrongUsage;
+import io.culver.node.past.timeline.Reading;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Fails with {@code NO_SUCH_MAILBOX}, or with {@code CANNOT} if the past is not kept that long. */
 @Description(
@@ -30,7 +33,10 @@ import java.util.Optional;
         })
 public record ListMessages(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
-        @Argument(option = "--loss", label = "ID", text = "A loss of account missing.")
+        @Argument(
+                        option = "--loss",
+                        label = "ID",
+                        text = "A loss of account missing, or a row of the timeline.")
                 Optional<String> loss,
         @Argument(
                         option = "--mailbox",
@@ -58,22 +64,27 @@ public record ListMessages(
 
     @Override
     public Listed run(Call<PastTopic> on) {
-        loss.ifPresent(it -> ListMissing.requireId("loss", it));
+        Optional<RowId> row = loss.map(it -> RowId.in("loss", it));
         return Replays.of(
-                account,
-                on,
-                id -> {
-                    List<NewMessage> page =
-                            Cursors.page(
-                                    this,
-                                    loss.isPresent()
-                                            ? on.topic().missing().messages(id, loss.get())
-                                            : on.topic()
-                                                    .past()
-                                                    .messages(id, mailbox.orElseThrow(), at));
-                    return new Listed(
-                            ListedMessage.of(page, id, this, on), Cursors.after(this, page));
-                });
+                account, on, id -> row.isPresent() ? ofLoss(row.get(), id, on) : ofMailbox(id, on));
+    }
+
+    private Listed ofLoss(RowId row, AccountId user, Call<PastTopic> on) {
+        var view = TimelineView.of(this, on, account, user);
+        Reading.Source source = view.source(row);
+        return page(
+                on.topic().missing().messages(view.reading(), source, row.name()),
+                source.account(),
+                on);
+    }
+
+    private Listed ofMailbox(AccountId id, Call<PastTopic> on) {
+        return page(on.topic().past().messages(id, mailbox.orElseThrow(), at), id, on);
+    }
+
+    private Listed page(Stream<NewMessage> messages, AccountId id, Call<PastTopic> on) {
+        List<NewMessage> page = Cursors.page(this, messages);
+        return new Listed(ListedMessage.of(page, id, this, on), Cursors.after(this, page));
     }
 
     @Override

@@ -2,8 +2,6 @@ package io.culver.node.past;
 
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -13,7 +11,7 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Paged;
 import io.culver.node.api.Right;
-import io.culver.node.past.history.Loss;
+import io.culver.node.past.timeline.Loss;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +44,7 @@ public record ListMissing(
     public record Missing(List<Entry> losses, Optional<String> next) {}
 
     /**
-     * Messages that one program removed from one mailbox at about one time.
+     * What one row of the timeline has lost.
      *
      * @param time of the first deletion
      * @param messages that are not back
@@ -61,15 +59,6 @@ public record ListMissing(
             long messages,
             long inTrash,
             ChangeAuthor by) {}
-
-    /** Fails with {@code INVALID} unless a loss can have this id. */
-    static void requireId(String field, String id) {
-        if (!id.matches("[0-9]+-[0-9]+[a-z]")) {
-            throw new MailException(
-                    MailError.INVALID,
-                    "arguments." + field + ": give an id of account missing, such as 17-3e");
-        }
-    }
 
     @Override
     public Audit audit() {
@@ -97,7 +86,7 @@ public record ListMissing(
                 loss.first(),
                 loss.last(),
                 loss.kind(),
-                loss.mailbox().name(),
+                loss.mailbox(),
                 loss.messages(),
                 loss.inTrash(),
                 by);

@@ -4,7 +4,6 @@ import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.round.Round;
-import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
@@ -12,10 +11,10 @@ import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
 import io.culver.node.past.history.AccountHistory;
 import io.culver.node.past.history.AccountPast;
-import io.culver.node.past.history.MissingMail;
 import io.culver.node.past.history.PastLimits;
 import io.culver.node.past.history.RestoreMail;
 import io.culver.node.past.history.SupportConsent;
+import io.culver.node.past.timeline.MissingMail;
 import io.culver.node.past.timeline.Timelines;
 import io.culver.node.past.undo.UndoChanges;
 import java.util.List;
@@ -30,7 +29,6 @@ public record PastTopic(
         MissingMail missing,
         UndoChanges undo,
         Timelines timelines,
-        AclIdentifiers identifiers,
         UndeliveredMail undelivered,
         Replays replays,
         SupportConsent consent,
@@ -71,6 +69,7 @@ public record PastTopic(
         Groups groups = core.accounts().accounts().groups();
         var restore =
                 new RestoreMail(owners, messages, core.mail().notices(), core.node().random());
+        var timelines = new Timelines(owners, core.mail().identifiers(), messages, restore);
         var undelivered =
                 new UndeliveredMail(
                         core.accounts().store().registry(),
@@ -84,10 +83,9 @@ public record PastTopic(
                 new AccountHistory(owners, groups),
                 new AccountPast(owners, messages, groups),
                 restore,
-                new MissingMail(owners, groups, restore),
+                new MissingMail(timelines),
                 new UndoChanges(owners, restore, PastLimits.UNDONE_MESSAGES),
-                new Timelines(owners, groups, restore),
-                core.mail().identifiers(),
+                timelines,
                 undelivered,
                 new Replays(
                         PastLimits.REPLAYS, PastLimits.REPLAYS_OF_ACCOUNT, PastLimits.REPLAY_WAIT),

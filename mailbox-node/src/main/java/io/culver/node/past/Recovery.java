@@ -1,9 +1,12 @@
 package io.culver.node.past;
 
 import io.culver.mailbox.owner.AccountOwner;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.PastVisitor;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
+import io.culver.model.ModSeq;
 import io.culver.model.QuotaResource;
 import io.culver.node.api.Call;
 import io.culver.node.api.Operation;
@@ -155,9 +158,9 @@ public record Recovery(
         on.topic().owners().statuses().requireOpen(account);
         boolean preview = operation.preview();
         AccountOwner owner = on.topic().owners().owner(account);
-        long before = owner.currentOutline().seq().value();
+        ModSeq before = owner.currentOutline().seq();
         Recovered it = work.get();
-        var range = new RowRange(before + 1, owner.currentOutline().seq().value(), "");
+        boolean hasChanged = !preview && !it.mailboxes().isEmpty();
         return new Recovery(
                 preview,
                 it.messages(),
@@ -169,9 +172,32 @@ public record Recovery(
                         .map(each -> new Shortage(each.resource(), each.needed(), each.free()))
                         .toList(),
                 ListedMessage.of(it.examples(), account, operation, on),
-                Optional.of(RowId.of(account, range))
-                        .filter(_ -> !preview && !it.mailboxes().isEmpty()),
+                hasChanged ? resultOf(it, account, before, on.topic().owners()) : Optional.empty(),
                 List.of());
+    }
+
+    /** Begins with the first entry of this work, as another undo may have come between. */
+    private static Optional<RowId> resultOf(
+            Recovered work, AccountId account, ModSeq before, AccountOwners owners) {
+        long last = owners.owner(account).currentOutline().seq().value();
+        PastVisitor ofOthers = (_, _, entry) -> !entry.origin().equals(work.by());
+        long first = owners.follow(account, before, Optional.empty(), ofOthers).seq().value() + 1;
+        return Optional.of(RowId.of(account, new RowRange(first, last, "")))
+                .filter(_ -> first <= last);
+    }
+
+    Recovery with(List<TimelineRow.Copies> staying) {
+        return new Recovery(
+                preview,
+                messages,
+                done,
+                total,
+                mailboxes,
+                kept,
+                shortages,
+                examples,
+                undo,
+                List.copyOf(staying));
     }
 
     /** Prints a line for each mailbox, and what else matters. */
@@ -183,6 +209,7 @@ public record Recovery(
         if (kept > 0) {
             out.line("%d messages or mailboxes stay as others have left them", kept);
         }
+        copies.forEach(it -> out.line("%s", it.text()));
         printPreview(out);
     }
 

@@ -1,23 +1,32 @@
 package io.culver.node.past;
 
 import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.node.api.TextValue;
 import io.culver.node.api.WrongUsage;
+import io.culver.node.past.timeline.LossId;
+import io.culver.node.past.timeline.RowName;
 import io.culver.node.past.timeline.RowRange;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Names a row of a timeline, or all that an operation has brought back. It has the id of the
- * account whose log has the row.
+ * account whose log has the row. In the user's own account, {@code r} can stand for that, and the
+ * id of a loss names its row, too.
  */
 public record RowId(String value) implements TextValue {
     public static final String FORM =
-            "([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})_([0-9]{1,18})-([0-9]{1,18})([a-z][0-9]{0,19})?";
+            "(?:(?:([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})_|r)([0-9]{1,18})-([0-9]{1,18})([a-z][0-9]{0,19})?|"
+                    + LossId.FORM
+                    + ")";
 
-    static final String TEXT = "The id of a row of the timeline, or the value of undo in a result.";
+    static final String TEXT =
+            "The id of a row of the timeline or of a loss, or the value of undo in a result.";
 
     private static final Pattern PARTS = Pattern.compile(FORM);
 
@@ -39,15 +48,37 @@ public record RowId(String value) implements TextValue {
 
     /** Whether it names mail that was brought back, so that its undo removes mail. */
     public boolean mayRemove() {
-        return range().part().isEmpty() || range().part().startsWith("e");
+        return name().mayRemove();
     }
 
-    AccountId account() {
-        return new AccountId(UUID.fromString(parts(value).group(1)));
+    /** Reads an argument that is a plain text. Fails with {@code INVALID}. */
+    static RowId in(String field, String text) {
+        if (!PARTS.matcher(text).matches()) {
+            throw new MailException(
+                    MailError.INVALID,
+                    "arguments."
+                            + field
+                            + ": give an id of account missing, such as 17-3e, or of timeline show");
+        }
+        return new RowId(text);
     }
 
-    RowRange range() {
+    /** For a row of the user's own account. */
+    String shortForm() {
+        return value.replaceFirst(".*_", "r");
+    }
+
+    /** Absent for the user's own. */
+    Optional<AccountId> account() {
+        return Optional.ofNullable(parts(value).group(1))
+                .map(it -> new AccountId(UUID.fromString(it)));
+    }
+
+    RowName name() {
         Matcher it = parts(value);
+        if (it.group(2) == null) {
+            return new LossId(value);
+        }
         return new RowRange(
                 Long.parseLong(it.group(2)),
                 Long.parseLong(it.group(3)),

@@ -12,12 +12,13 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Paged;
 import io.culver.node.api.Right;
 import io.culver.node.past.history.EmailSet;
+import io.culver.node.past.timeline.Found;
 import io.culver.node.past.timeline.Present;
-import io.culver.node.past.timeline.Timelines;
+import io.culver.node.past.timeline.Reading;
 import java.util.List;
 import java.util.Optional;
 
-/** Fails as {@link Timelines#row}. */
+/** Fails as {@link Reading#row}. */
 @Description(
         name = "timeline messages",
         right = Right.MAIL,
@@ -39,7 +40,7 @@ public record ShowRow(
     /**
      * A page of messages.
      *
-     * @param rows several only for the result of an operation
+     * @param rows several only for the result of an operation, or for an id of version 0.4
      */
     public record Page(List<TimelineRow> rows, List<Placed> messages, Optional<String> next) {}
 
@@ -52,34 +53,30 @@ public record ShowRow(
 
     @Override
     public Page run(Call<PastTopic> on) {
-        return Replays.of(account, on, id -> page(new TimelineView(this, on, id)));
+        return Replays.of(account, on, id -> page(TimelineView.of(this, on, account, id)));
     }
 
     private Page page(TimelineView view) {
-        TimelineView.Source source = view.of(row);
-        Timelines.Found found =
-                view.on().topic().timelines().row(source.account(), source.actor(), row.range());
+        Reading.Source source = view.source(row);
+        Found found = view.reading().row(source, row.name());
         Present present = found.present();
         EmailSet emails = text.map(it -> view.search(found, it).emails()).orElseGet(found::emails);
-        List<NewMessage> page =
-                Cursors.page(
-                        this, found.bursts().stream().flatMap(it -> present.messages(it, emails)));
-        return new Page(
-                found.bursts().stream()
+        List<NewMessage> page = Cursors.page(this, found.messages(emails));
+        List<TimelineView.Draft> rows =
+                found.rows().reversed().stream()
                         .limit(Paged.MOST)
                         .map(it -> view.row(source, present, it, it.emails().intersect(emails)))
-                        .toList(),
-                ListedMessage.of(page, source.account(), this, view.on()).stream()
-                        .map(it ->
-                                new Placed(
-                                        it,
-                                        present
-                                                .places(EmailSet.with(List.of(it.emailId())))
-                                                .stream()
-                                                .map(Present.Place::mailbox)
-                                                .toList()))
-                        .toList(),
+                        .toList();
+        List<ListedMessage> listed = ListedMessage.of(page, source.account(), this, view.on());
+        return new Page(
+                view.withSubjects(rows),
+                listed.stream().map(it -> placed(it, present)).toList(),
                 Cursors.after(this, page));
+    }
+
+    private static Placed placed(ListedMessage message, Present present) {
+        List<Present.Place> places = present.places(EmailSet.with(List.of(message.emailId())));
+        return new Placed(message, places.stream().map(Present.Place::mailbox).toList());
     }
 
     @Override

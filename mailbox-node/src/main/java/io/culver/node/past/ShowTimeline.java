@@ -22,7 +22,8 @@ import java.util.Optional;
         takesLong = true,
         text = {
             "Lists what has left its place, newest first: deleted, moved and marked mail, and mailboxes.",
-            "A row is a burst of one device. Mailboxes that others share with the user are included."
+            "A row is one accident. Mailboxes that others share with the user are included.",
+            "A terminal gets sentences and subjects; a pipe gets one line for each row."
         })
 public record ShowTimeline(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
@@ -69,7 +70,7 @@ public record ShowTimeline(
         return Replays.of(
                 account,
                 on,
-                id -> new TimelineListing(this, new TimelineView(this, on, id)).page());
+                id -> new TimelineListing(this, TimelineView.of(this, on, account, id)).page());
     }
 
     @Override
@@ -79,7 +80,10 @@ public record ShowTimeline(
 
     @Override
     public void print(Page page, Output out) {
-        page.rows().forEach(it -> out.line("%s", it.text()));
+        for (TimelineRow row : page.rows()) {
+            List<String> lines = out.isTerminal() ? RowText.lines(row) : List.of(row.text());
+            lines.forEach(it -> out.line("%s", it));
+        }
         if (page.next().isEmpty()) {
             page.otherOwners().forEach(it -> out.note("for more, give --owner " + it));
         }

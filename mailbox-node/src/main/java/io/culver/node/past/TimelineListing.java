@@ -5,9 +5,10 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.node.past.history.EmailSet;
-import io.culver.node.past.timeline.Burst;
+import io.culver.node.past.timeline.Found;
+import io.culver.node.past.timeline.Reading.Source;
+import io.culver.node.past.timeline.Row;
 import io.culver.node.past.timeline.TimelineLimits;
-import io.culver.node.past.timeline.Timelines;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -15,7 +16,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.stream.Stream;
 
 /**
@@ -24,9 +26,9 @@ import java.util.stream.Stream;
 final class TimelineListing {
     private final ShowTimeline wanted;
     private final TimelineView view;
-    private final List<TimelineRow> rows = new ArrayList<>();
-    private final Set<MailboxName> mailboxes = new LinkedHashSet<>();
-    private final Map<String, ShowTimeline.Device> devices = new LinkedHashMap<>();
+    private final Map<Source, List<TimelineView.Draft>> rows = new LinkedHashMap<>();
+    private final SequencedSet<MailboxName> mailboxes = new LinkedHashSet<>();
+    private final SequencedMap<String, ShowTimeline.Device> devices = new LinkedHashMap<>();
     private final List<LoginName> otherOwners = new ArrayList<>();
     private boolean isComplete = true;
 
@@ -36,11 +38,9 @@ final class TimelineListing {
     }
 
     ShowTimeline.Page page() {
-        if (wanted.owner().isEmpty()) {
-            add(view.own());
-        }
+
         int read = 0;
-        for (TimelineView.Source it :
+        for (Source it :
                 view.shared()
                         .filter(it -> wanted.owner().isEmpty() || wanted.owner().equals(it.owner()))
                         .toList()) {
@@ -50,10 +50,15 @@ final class TimelineListing {
                 read++;
             }
         }
-        List<TimelineRow> page =
-                Cursors.page(
-                        wanted,
-                        rows.stream().sorted(Comparator.comparing(TimelineRow::time).reversed()));
+        // Last, as most moves go from here to shared mailboxes, whose halves are known by now.
+        if (wanted.owner().isEmpty()) {
+            add(view.reading().own());
+        }
+        view.reading().outdated().forEach(this::addAgain);
+        Comparator<TimelineView.Draft> byTime = Comparator.comparing(it -> it.row().time());
+        Stream<TimelineView.Draft> all =
+                rows.values().stream().flatMap(List::stream).sorted(byTime.reversed());
+        List<TimelineRow> page = view.withSubjects(Cursors.page(wanted, all));
         return new ShowTimeline.Page(
                 page,
                 mailboxes.stream().limit(TimelineLimits.CHOICES).sorted().toList(),
@@ -63,10 +68,18 @@ final class TimelineListing {
                 Cursors.after(wanted, page));
     }
 
+    private void addAgain(Source source) {
+        if (source.owner().isEmpty()) {
+            add(source);
+        } else {
+            var _ = addShared(source);
+        }
+    }
+
     /** Returns whether its log was read. */
-    private boolean addShared(TimelineView.Source source) {
+    private boolean addShared(Source source) {
         try {
-            if (view.isUsable(source)) {
+            if (view.reading().isUsable(source)) {
                 add(source);
                 return true;
             }
@@ -82,35 +95,43 @@ final class TimelineListing {
     }
 
     /** Adds as many rows as the page can need, so that only one account is in memory at a time. */
-    private void add(TimelineView.Source source) {
-        Timelines.Found found = view.on().topic().timelines().all(source.account(), source.actor());
+    private void add(Source source) {
+        Found found = view.reading().skim(source);
+        List<TimelineView.Draft> own = new ArrayList<>();
+        rows.put(source, own);
         Optional<TimelineView.Matches> matches = wanted.text().map(it -> view.search(found, it));
         isComplete &= matches.map(TimelineView.Matches::isComplete).orElse(true);
+        SequencedSet<MailboxName> named = new LinkedHashSet<>();
+        SequencedMap<String, ShowTimeline.Device> seen = new LinkedHashMap<>();
         long room = Cursors.of(wanted).orElse(0L) + wanted.pageSize();
-        for (Burst it :
-                found.bursts().stream()
-                        .sorted(Comparator.comparingLong(burst -> -burst.range().last()))
-                        .toList()) {
+        for (Row it : found.rows()) {
             ChangeAuthor by = view.author(source, it.author());
             String device = TimelineView.device(by);
             List<MailboxName> names =
                     Stream.concat(
-                                    Stream.of(it.mailbox().name()),
-                                    found.present().target(it).stream())
+                                    it.mailboxes().stream(),
+                                    view.target(found.present(), it).stream())
                             .toList();
-            devices.putIfAbsent(device, new ShowTimeline.Device(device, by));
-            mailboxes.addAll(names);
-            if (room > 0
+            seen.putIfAbsent(device, new ShowTimeline.Device(device, by));
+            named.addAll(names);
+            if (own.size() < room
                     && wanted.device().map(device::equals).orElse(true)
                     && wanted.mailbox().map(names::contains).orElse(true)) {
                 EmailSet emails =
                         matches.map(some -> it.emails().intersect(some.emails()))
-                                .orElse(it.emails());
+                                .orElseGet(it::emails);
                 if (matches.isEmpty() || !emails.isEmpty()) {
-                    rows.add(view.row(source, found.present(), it, emails));
-                    room--;
+                    own.add(view.row(source, found.present(), it, emails));
                 }
             }
+        }
+        // The filters offer only so many, and the user's own come first.
+        if (source.owner().isEmpty()) {
+            named.reversed().forEach(mailboxes::addFirst);
+            seen.reversed().forEach(devices::putFirst);
+        } else {
+            mailboxes.addAll(named);
+            seen.forEach(devices::putIfAbsent);
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One burst of one device.
+ * One accident: what one device did to a mailbox, or to a tree of them, in one go.
  *
  * @param time of its last change
  * @param owner of the mailbox, if that is shared with the account
@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param now up to three mailboxes that have these messages now
  * @param undone whether undos have taken all of it back
  * @param device the value for the filter of that name
- * @param below further mailboxes of a deleted or renamed tree; absent for none, as are {@code
+ * @param below further mailboxes of a deleted or discarded tree; absent for none, as are {@code
  *     emptied} and {@code missing}
  * @param emptied messages that were moved to Trash, and then deleted there
  * @param targetOwner only if the target is in another account than the mailbox
@@ -64,7 +64,11 @@ public record TimelineRow(
     public record Place(MailboxName mailbox, long messages) {}
 
     /** Messages in a mailbox of another account. */
-    public record Copies(LoginName owner, MailboxName mailbox, long messages) {}
+    public record Copies(LoginName owner, MailboxName mailbox, long messages) {
+        String text() {
+            return "%s copies stay in \"%s\" of %s".formatted(messages, mailbox, owner);
+        }
+    }
 
     /**
      * The undos of a row.
@@ -89,7 +93,33 @@ public record TimelineRow(
         return offer.orElse(undone ? Offer.NONE : id.mayRemove() ? Offer.ASK : Offer.UNDO);
     }
 
+    TimelineRow with(List<PrivateText> some) {
+        return new TimelineRow(
+                id,
+                time,
+                kind,
+                owner,
+                mailbox,
+                target,
+                flags,
+                messages,
+                now,
+                undone,
+                device,
+                by,
+                below,
+                emptied,
+                targetOwner,
+                copies,
+                missing,
+                some,
+                result,
+                offer);
+    }
+
+    /** One line, whose form programs rely on. */
     String text() {
+        String there = targetOwner.map(it -> " of " + it).orElse("");
         return "%s %s %s %s \"%s%s\"%s%s%s"
                 .formatted(
                         id,
@@ -97,7 +127,7 @@ public record TimelineRow(
                         TextForms.format(kind),
                         messages,
                         mailbox,
-                        target.map(it -> " -> " + it).orElse(""),
+                        target.map(it -> " -> " + it + there).orElse(""),
                         owner.map(it -> " of " + it).orElse(""),
                         undone ? " (undone)" : "",
                         by.text());

@@ -1,21 +1,28 @@
 package io.culver.node.past;
 
-import io.culver.accounts.directory.Groups;
 import io.culver.model.AccountId;
-import io.culver.model.Actor;
+import io.culver.model.EmailId;
 import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
 import io.culver.model.Origin;
 import io.culver.node.api.Call;
 import io.culver.node.api.Operation;
+import io.culver.node.api.PrivateText;
 import io.culver.node.past.history.Author;
 import io.culver.node.past.history.EmailSet;
 import io.culver.node.past.history.PastLimits;
-import io.culver.node.past.timeline.Burst;
+import io.culver.node.past.timeline.Found;
 import io.culver.node.past.timeline.Present;
+import io.culver.node.past.timeline.Reading;
+import io.culver.node.past.timeline.Reading.Source;
+import io.culver.node.past.timeline.Row;
+import io.culver.node.past.timeline.TimelineLimits;
 import io.culver.node.past.timeline.Timelines;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,55 +31,53 @@ import java.util.stream.Stream;
  * The timeline of one user as a caller may see it. Only the user and the operator see the mailboxes
  * that others share with the user.
  */
-record TimelineView(Operation<?, ?> operation, Call<PastTopic> on, AccountId user) {
+record TimelineView(
+        Operation<?, ?> operation,
+        Call<PastTopic> on,
+        LoginName name,
+        AccountId user,
+        Reading reading) {
     static final String TEXT =
             "Only messages with this in their sender or subject. Administrators need the user's consent.";
 
     /**
-     * An account whose log is read.
+     * A row without its subjects, which are only read for the rows of a page.
      *
-     * @param owner absent for the user's own
+     * @param samples the messages whose subjects it is to show
      */
-    record Source(AccountId account, Optional<LoginName> owner, Actor actor) {}
+    record Draft(TimelineRow row, AccountId account, List<EmailId> samples) {}
 
     /** Some messages, and whether all were searched. */
     record Matches(EmailSet emails, boolean isComplete) {}
 
-    Source own() {
-        return new Source(user, Optional.empty(), new Actor.Owner());
+    static TimelineView of(
+            Operation<?, ?> operation, Call<PastTopic> on, LoginName name, AccountId user) {
+        return new TimelineView(operation, on, name, user, on.topic().timelines().of(user));
+    }
+
+    private boolean seesShared() {
+        return on.caller().owns(user) || on.caller().isOperator();
     }
 
     /** In the order of their names. */
     Stream<Source> shared() {
-        if (!on.caller().owns(user) && !on.caller().isOperator()) {
-            return Stream.empty();
-        }
-        Groups.Sharing sharing = on.topic().identifiers().sharing(user);
-        var guest = new Actor.Guest(user, sharing.groups());
-        return sharing.owners().stream()
-                .filter(it -> !it.account().equals(user))
-                .sorted(Comparator.comparing(it -> it.login().value()))
-                .map(it -> new Source(it.account(), Optional.of(it.login()), guest));
-    }
-
-    boolean isUsable(Source source) {
-        return new Present(on.topic().owners().owner(source.account).currentOutline(), source.actor)
-                .mayUseAny();
+        return seesShared() ? reading.shared().stream() : Stream.empty();
     }
 
     /**
      * Fails with {@code PERMISSION_DENIED} unless the row's account is the user's, or shares a
      * mailbox with them.
      */
-    Source of(RowId row) {
-        return row.account().equals(user)
-                ? own()
-                : shared().filter(it -> it.account.equals(row.account()) && isUsable(it))
+    Source source(RowId row) {
+        AccountId account = row.account().orElse(user);
+        return account.equals(user)
+                ? reading.own()
+                : shared().filter(it -> it.account().equals(account) && reading.isUsable(it))
                         .findAny()
                         .orElseThrow(Timelines::denied);
     }
 
-    Matches search(Timelines.Found found, String text) {
+    Matches search(Found found, String text) {
         Heading.requireSearchable(operation, on);
         EmailSet all = found.emails();
         EmailSet matches = new EmailSet();
@@ -91,7 +96,7 @@ record TimelineView(Operation<?, ?> operation, Call<PastTopic> on, AccountId use
 
     /** In another account, the user learns the names of others, and nothing about their devices. */
     ChangeAuthor author(Source source, Author author) {
-        if (source.owner.isEmpty()) {
+        if (source.owner().isEmpty()) {
             return ChangeAuthor.shownTo(on, user).apply(author);
         }
         if (author.guest().equals(Optional.of(user))) {
@@ -101,7 +106,7 @@ record TimelineView(Operation<?, ?> operation, Call<PastTopic> on, AccountId use
         boolean isOwner = author.guest().isEmpty() && author.origin() instanceof Origin.Login;
         return ChangeAuthor.of(
                 isOwner
-                        ? new Author(author.origin(), Optional.of(source.account), source.owner)
+                        ? new Author(author.origin(), Optional.of(source.account()), source.owner())
                         : author,
                 false);
     }
@@ -119,30 +124,107 @@ record TimelineView(Operation<?, ?> operation, Call<PastTopic> on, AccountId use
                                 by.address()));
     }
 
-    TimelineRow row(Source source, Present present, Burst burst, EmailSet emails) {
-        ChangeAuthor by = author(source, burst.author());
-        return new TimelineRow(
-                RowId.of(source.account, burst.range()),
-                burst.last(),
-                TimelineRow.Kind.valueOf(burst.kind().name()),
-                source.owner,
-                burst.mailbox().name(),
-                present.target(burst),
-                burst.flags().map(HistoryChange.FlagEdit::of),
-                emails.size(),
-                present.places(emails).stream()
-                        .map(it -> new TimelineRow.Place(it.mailbox(), it.messages()))
-                        .toList(),
-                present.isUndone(burst, emails),
-                device(by),
-                by,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
+    /**
+     * The owner of the other account to which a row has moved mail, if the caller may know them.
+     */
+    private Optional<LoginName> targetOwner(Row row) {
+        return reading.target(row)
+                .map(it -> it.owner().orElse(name))
+                .filter(it -> seesShared() || on.topic().access().has(on.caller(), it));
+    }
+
+    Optional<MailboxName> target(Present present, Row row) {
+        return present.target(row)
+                .filter(_ -> reading.target(row).isEmpty() || targetOwner(row).isPresent());
+    }
+
+    List<TimelineRow.Copies> copies(Found found) {
+        return found.rows().stream().flatMap(it -> copies(it).stream()).toList();
+    }
+
+    private List<TimelineRow.Copies> copies(Row row) {
+        Optional<LoginName> owner = targetOwner(row);
+        if (owner.isEmpty()) {
+            return List.of();
+        }
+        return reading.copies(row).stream()
+                .map(it -> new TimelineRow.Copies(owner.get(), it.mailbox(), it.messages()))
+                .toList();
+    }
+
+    /** A row as far as it concerns these of its messages. */
+    Draft row(Source source, Present present, Row row, EmailSet emails) {
+        ChangeAuthor by = author(source, row.author());
+        Optional<MailboxName> target = target(present, row);
+        var shown =
+                new TimelineRow(
+                        RowId.of(source.account(), row.range()),
+                        row.last(),
+                        TimelineRow.Kind.valueOf(row.kind().name()),
+                        source.owner(),
+                        row.mailbox(),
+                        target,
+                        row.flags().map(HistoryChange.FlagEdit::of),
+                        emails.size(),
+                        present.places(emails).stream()
+                                .map(it -> new TimelineRow.Place(it.mailbox(), it.messages()))
+                                .toList(),
+                        row.isUndone(emails),
+                        device(by),
+                        by,
+                        ifAny(row.mailboxes().size() - 1L),
+                        target.flatMap(_ -> ifAny(row.emptied().intersect(emails).size())),
+                        targetOwner(row),
+                        copies(row),
+                        ifAny(present.missing(row).intersect(emails).size()),
+                        List.of(),
+                        row.result().map(it -> result(source, it)),
+                        Optional.of(offer(present, row, emails)));
+        return new Draft(shown, source.account(), emails.highest(TimelineLimits.SUBJECTS));
+    }
+
+    private static Optional<Long> ifAny(long count) {
+        return count > 0 ? Optional.of(count) : Optional.empty();
+    }
+
+    private TimelineRow.Result result(Source source, Row.Result it) {
+        return new TimelineRow.Result(
+                RowId.of(source.account(), it.range()),
+                it.time(),
+                it.messages(),
+                author(source, it.author()));
+    }
+
+    private static TimelineRow.Offer offer(Present present, Row row, EmailSet emails) {
+        if (!present.canUndo(row, emails)) {
+            return TimelineRow.Offer.NONE;
+        }
+        return present.undoRemoves(row) ? TimelineRow.Offer.ASK : TimelineRow.Offer.UNDO;
+    }
+
+    /** Reads the subjects of each account together, if the caller may see them. */
+    List<TimelineRow> withSubjects(List<Draft> drafts) {
+        Map<AccountId, Map<EmailId, Heading>> headings = new HashMap<>();
+        List<TimelineRow> rows = new ArrayList<>();
+        for (Draft draft : drafts) {
+            Map<EmailId, Heading> known =
+                    headings.computeIfAbsent(draft.account, it -> headings(it, drafts));
+            List<PrivateText> subjects =
+                    draft.samples.stream()
+                            .flatMap(it -> known.getOrDefault(it, Heading.NONE).subject().stream())
+                            .toList();
+            rows.add(draft.row.with(subjects));
+        }
+        return rows;
+    }
+
+    private Map<EmailId, Heading> headings(AccountId account, List<Draft> drafts) {
+        List<EmailId> emails =
+                drafts.stream()
+                        .filter(it -> it.account.equals(account))
+                        .flatMap(it -> it.samples.stream())
+                        .distinct()
+                        .toList();
+        return Heading.of(emails, account, operation, on);
     }
 }

@@ -11,12 +11,15 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.past.history.EmailSet;
+import io.culver.node.past.timeline.Found;
+import io.culver.node.past.timeline.Reading;
 import io.culver.node.past.timeline.Timelines;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Fails as {@link Timelines#row} and {@link Timelines#undo}. */
+/** Fails as {@link Reading#row} and {@link Timelines#undo}. */
 @Description(
         name = "timeline undo",
         right = Right.MAIL,
@@ -26,7 +29,7 @@ import java.util.function.Consumer;
         byLink = true,
         text = {
             "Takes back a row of the timeline, or some of its messages.",
-            "Messages that others have moved since stay there, unless they are chosen. A renamed mailbox returns as a whole."
+            "Messages that others have moved since stay there, unless they are chosen. Copies in other accounts stay, too."
         })
 public record UndoRow(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
@@ -48,25 +51,25 @@ public record UndoRow(
 
     @Override
     public Recovery run(Call<PastTopic> on, Consumer<Recovery> progress) {
-        var view = new TimelineView(this, on, on.accounts().find(account));
-        TimelineView.Source source = view.of(row);
-        Timelines timelines = on.topic().timelines();
-        return Recovery.in(
-                source.account(),
-                this,
-                on,
-                progress,
-                (id, run) -> {
-                    Timelines.Found found = timelines.row(id, source.actor(), row.range());
-                    Optional<EmailSet> matches = text.map(it -> view.search(found, it).emails());
-                    EmailSet named = EmailSet.with(emailIds);
-                    return timelines.undo(
-                            found,
-                            emailIds.isEmpty()
-                                    ? matches
-                                    : Optional.of(matches.map(named::intersect).orElse(named)),
-                            run);
-                });
+        var view = TimelineView.of(this, on, account, on.accounts().find(account));
+        Reading.Source source = view.source(row);
+        List<TimelineRow.Copies> copies = new ArrayList<>();
+        Recovery.Work work =
+                (_, run) -> {
+                    Found found = view.reading().row(source, row.name());
+                    copies.addAll(view.copies(found));
+                    return on.topic().timelines().undo(found, chosen(view, found), run);
+                };
+        return Recovery.in(source.account(), this, on, progress, work).with(copies);
+    }
+
+    /** Absent for the whole row. */
+    private Optional<EmailSet> chosen(TimelineView view, Found found) {
+        Optional<EmailSet> matches = text.map(it -> view.search(found, it).emails());
+        EmailSet named = EmailSet.with(emailIds);
+        return emailIds.isEmpty()
+                ? matches
+                : Optional.of(matches.map(named::intersect).orElse(named));
     }
 
     @Override

@@ -29,6 +29,7 @@ class LossNoticeTest {
                         Instant.EPOCH,
                         "password",
                         new Origin.Client(program, Optional.empty()));
+        EmailSet lost = EmailSet.with(LongStream.of(emails).mapToObj(EmailId::new).toList());
         return new Loss(
                 "",
                 new RowRange(1, 1, "a"),
@@ -37,7 +38,8 @@ class LossNoticeTest {
                 new Author(origin, Optional.empty(), Optional.empty()),
                 Instant.EPOCH,
                 Instant.EPOCH,
-                EmailSet.with(LongStream.of(emails).mapToObj(EmailId::new).toList()),
+                lost,
+                lost,
                 0,
                 false);
     }

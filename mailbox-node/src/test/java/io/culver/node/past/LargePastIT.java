@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.node.past.history.AccountPast;
-import io.culver.node.past.history.Loss;
-import io.culver.node.past.history.MissingMail;
 import io.culver.node.past.history.PastLimits;
 import io.culver.node.past.history.RecoveryRun;
+import io.culver.node.past.timeline.Loss;
+import io.culver.node.past.timeline.LossId;
+import io.culver.node.past.timeline.MissingMail;
 import io.culver.node.past.undo.Program;
 import io.culver.node.past.undo.UndoChanges;
 import io.culver.testkit.proof.Proof;
@@ -55,7 +56,7 @@ class LargePastIT {
         PastRig.assertRefused(MailError.LIMIT, () -> undo.undo(ACCOUNT, phone, RecoveryRun.QUIET));
         assertEquals(
                 MESSAGES,
-                timed("out of Trash", () -> past.missing.bringBack(ACCOUNT, ALL, RecoveryRun.QUIET))
+                timed("out of Trash", () -> PastRig.bringBack(past.missing, ALL, RecoveryRun.QUIET))
                         .messages());
 
         past.phone.delete("A");
@@ -66,13 +67,13 @@ class LargePastIT {
         assertEquals(List.of((long) MESSAGES), losses.stream().map(Loss::messages).toList());
         var one =
                 new MissingMail.Choice(
-                        Set.of(losses.getFirst().id()),
+                        Set.of(new LossId(losses.getFirst().id())),
                         Optional.empty(),
                         Optional.empty(),
                         Set.of());
         assertEquals(
                 MESSAGES,
-                timed("deleted", () -> past.missing.bringBack(ACCOUNT, one, RecoveryRun.QUIET))
+                timed("deleted", () -> PastRig.bringBack(past.missing, one, RecoveryRun.QUIET))
                         .messages());
         assertEquals(MESSAGES, past.mailbox("A").messages().count());
 
@@ -81,6 +82,6 @@ class LargePastIT {
         past.phone.delete("A");
         // Three million messages have vanished, although two million of them are back.
         PastRig.assertRefused(
-                MailError.LIMIT, () -> past.missing.bringBack(ACCOUNT, ALL, PastRig.PREVIEW));
+                MailError.LIMIT, () -> PastRig.bringBack(past.missing, ALL, PastRig.PREVIEW));
     }
 }

@@ -12,19 +12,24 @@ import io.culver.model.MailError;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.Octets;
+import io.culver.model.Origin;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
+import io.culver.model.SpecialUse;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.node.past.history.AccountPast;
-import io.culver.node.past.history.Loss;
 import io.culver.node.past.history.MessageStory;
-import io.culver.node.past.history.MissingMail;
 import io.culver.node.past.history.PastLimits;
 import io.culver.node.past.history.Recovered;
 import io.culver.node.past.history.RecoveryRun;
 import io.culver.node.past.history.RestoreMail;
 import io.culver.node.past.history.SupportConsent;
+import io.culver.node.past.timeline.Loss;
+import io.culver.node.past.timeline.LossId;
+import io.culver.node.past.timeline.MissingMail;
+import io.culver.node.past.timeline.Reading;
+import io.culver.node.past.timeline.RowRange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +51,11 @@ class MissingMailTest {
     private final PastRig.Device laptop = past.laptop;
 
     private static MissingMail.Choice choice(Set<String> losses) {
-        return new MissingMail.Choice(losses, Optional.empty(), Optional.empty(), Set.of());
+        return new MissingMail.Choice(
+                Set.copyOf(losses.stream().map(LossId::new).toList()),
+                Optional.empty(),
+                Optional.empty(),
+                Set.of());
     }
 
     private List<Loss> all() {
@@ -58,16 +67,12 @@ class MissingMailTest {
         return all().stream()
                 .map(it ->
                         "%s %s %s %s"
-                                .formatted(
-                                        it.mailbox().name(),
-                                        it.kind(),
-                                        it.messages(),
-                                        it.inTrash()))
+                                .formatted(it.mailbox(), it.kind(), it.messages(), it.inTrash()))
                 .toList();
     }
 
     private Recovered bringBack(RecoveryRun run) {
-        return past.missing.bringBack(ACCOUNT, ALL, run);
+        return PastRig.bringBack(past.missing, ALL, run);
     }
 
     private void bringBackLeaves(String view) {
@@ -89,12 +94,16 @@ class MissingMailTest {
 
         assertEquals(List.of("A EXPUNGED 3 0", "A EXPUNGED 2 0", "A EXPUNGED 1 0"), losses());
         Loss second = all().get(1);
+        Reading reading = past.timelines.of(ACCOUNT);
         assertEquals(PastRig.login("laptop"), second.author().origin());
         assertEquals(
                 List.of(2L, 3L),
-                past.missing.messages(ACCOUNT, second.id()).map(it -> it.email().value()).toList());
+                past.missing
+                        .messages(reading, reading.own(), new LossId(second.id()))
+                        .map(it -> it.email().value())
+                        .toList());
 
-        past.missing.bringBack(ACCOUNT, choice(Set.of(second.id())), RecoveryRun.QUIET);
+        PastRig.bringBack(past.missing, choice(Set.of(second.id())), RecoveryRun.QUIET);
         assertEquals("A: 2 3 7", past.view());
     }
 
@@ -128,8 +137,7 @@ class MissingMailTest {
 
         assertEquals(
                 List.of(
-                        "A MAILBOX_DELETED 3 3",
-                        "A/a MAILBOX_DELETED 2 2",
+                        "A MAILBOX_DELETED 5 5",
                         "B MAILBOX_DELETED 1 0",
                         "Empty MAILBOX_DELETED 0 0"),
                 losses());
@@ -188,14 +196,14 @@ class MissingMailTest {
         String before = past.view();
         phone.delete("A");
         AccountOwners node = past.rig.node();
-        var other = new MissingMail(node, past.groups, PastRig.restoring(past.rig, node));
+        var other = new MissingMail(past.timelines(node));
 
         PastRig.assertRefused(MailError.UNAVAILABLE, () -> bringBack(PastRig.interruptedAt(2)));
         assertEquals(List.of("A MAILBOX_DELETED 2500 0"), losses());
         Recovered slow =
                 bringBack(
                         PastRig.overtakenBy(
-                                () -> other.bringBack(ACCOUNT, ALL, RecoveryRun.QUIET)));
+                                () -> PastRig.bringBack(other, ALL, RecoveryRun.QUIET)));
 
         assertEquals(0, slow.messages());
         assertEquals(before, past.view());
@@ -270,6 +278,53 @@ class MissingMailTest {
     }
 
     @Test
+    void expiredMailIsNoLossWhoeverAskedForTheExpiry() {
+        past.nobody.execute(
+                new Request.CreateMailbox(PastRig.name("Junk"), Optional.of(SpecialUse.JUNK)));
+        past.fill("Junk", 1);
+        past.fill("A", 1);
+        phone.move("A", "Trash");
+        String trashed = all().getFirst().id();
+        past.clock.advance(Duration.ofDays(2));
+        var panel = past.new Device(new Origin.Operator());
+        for (MailboxState it : List.of(past.mailbox("Junk"), past.mailbox("Trash"))) {
+            panel.execute(
+                    new Request.ExpireMessages(
+                            it.id(), it.use().orElseThrow(), past.clock.instant()));
+        }
+
+        assertEquals(List.of(), losses());
+        bringBackLeaves("A:");
+
+        PastRig.bringBack(past.missing, choice(Set.of(trashed)), RecoveryRun.QUIET);
+        assertEquals("A: 2", past.view());
+    }
+
+    @Test
+    void mailWithACopyElsewhereIsMissingButNotGone() {
+        past.fill("A", 3);
+        laptop.copy("A", "INBOX", 1);
+        phone.expunge("A");
+
+        assertEquals(List.of("A EXPUNGED 3 0"), losses());
+        assertEquals(2, all().getFirst().gone().size());
+    }
+
+    @Test
+    void bringingBackRefusesARowWhoseUndoRemovesMail() {
+        past.fill("Trash", 1);
+        phone.move("Trash", "INBOX");
+        Reading reading = past.timelines.of(ACCOUNT);
+        RowRange row = reading.all(reading.own()).rows().getFirst().range();
+        var choice =
+                new MissingMail.Choice(Set.of(row), Optional.empty(), Optional.empty(), Set.of());
+
+        PastRig.assertRefused(
+                MailError.INVALID,
+                () -> PastRig.bringBack(past.missing, choice, RecoveryRun.QUIET));
+    }
+
+    @Test
     void lossesEndWithTheRetention() {
         past.fill("A", 1);
         Instant then = past.clock.instant();
@@ -283,26 +338,22 @@ class MissingMailTest {
     }
 
     @Test
-    void keepsTheLargestOfTooManyLossesAndTheLatestDevices() {
-        past.fill("A", PastLimits.LOSSES + 3);
+    void keepsTheLatestDevices() {
+        past.fill("A", PastLimits.DEVICES + 3);
         phone.expunge("A", 1, 2);
         MailboxState mailbox = past.mailbox("A");
-        for (int i = 3; i <= PastLimits.LOSSES + 3; i++) {
+        for (int i = 3; i <= PastLimits.DEVICES + 3; i++) {
             past.new Device(PastRig.login("p" + i))
                     .execute(
                             new Request.RemoveMessages(
                                     mailbox.id(), mailbox.uidValidity(), UidSet.of(new Uid(i))));
         }
 
-        List<String> losses = losses();
-        assertEquals(
-                List.of(PastLimits.LOSSES, "A EXPUNGED 2 0"),
-                List.of(losses.size(), losses.getFirst()));
         var devices =
                 new AccountPast(past.node, past.rig.store().messages(), past.groups)
                         .activity(ACCOUNT, Optional.empty());
         assertEquals(PastLimits.DEVICES, devices.size());
-        assertEquals(List.of("p" + (PastLimits.LOSSES + 3)), devices.getFirst().sessions());
+        assertEquals(List.of("p" + (PastLimits.DEVICES + 3)), devices.getFirst().sessions());
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.CallOrigin;
 import io.culver.mailbox.owner.OwnerRig;
+import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -25,9 +26,12 @@ import io.culver.model.Origin;
 import io.culver.model.SpecialUse;
 import io.culver.model.UidSet;
 import io.culver.node.past.history.AccountHistory;
-import io.culver.node.past.history.MissingMail;
+import io.culver.node.past.history.Recovered;
 import io.culver.node.past.history.RecoveryRun;
 import io.culver.node.past.history.RestoreMail;
+import io.culver.node.past.timeline.MissingMail;
+import io.culver.node.past.timeline.Reading;
+import io.culver.node.past.timeline.Timelines;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +54,8 @@ final class PastRig {
     final AccountOwners node = rig.node(DataSize.ofMebibytes(256));
     final RestoreMail restore = restoring(rig, node);
     final Groups groups = new Groups(rig.store().accounts());
-    final MissingMail missing = new MissingMail(node, groups, restore);
+    final Timelines timelines = timelines(node);
+    final MissingMail missing = new MissingMail(timelines);
     final Device phone = new Device(login("phone"));
     final Device laptop = new Device(login("laptop"));
 
@@ -69,6 +74,14 @@ final class PastRig {
 
     static MailboxName name(String name) {
         return new MailboxName(name);
+    }
+
+    Timelines timelines(AccountOwners on) {
+        return new Timelines(
+                on,
+                new AclIdentifiers(rig.store().accounts(), Runnable::run),
+                rig.store().messages(),
+                restoring(rig, on));
     }
 
     AccountOwner owner() {
@@ -248,5 +261,10 @@ final class PastRig {
                 rig.store().messages(),
                 new NewMailNotices((_, _) -> {}, Runnable::run),
                 rig.random());
+    }
+
+    static Recovered bringBack(MissingMail missing, MissingMail.Choice choice, RecoveryRun run) {
+        Reading reading = missing.timelines().of(ACCOUNT);
+        return missing.bringBack(missing.chosen(reading, reading.own(), choice), choice, run);
     }
 }

@@ -376,8 +376,12 @@ final class OperationCommand implements Callable<Integer>, Output {
 
     @Override
     public boolean hasUnits() {
-        return Boolean.TRUE.equals(spec.findOption("--units").getValue())
-                || Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+        return Boolean.TRUE.equals(spec.findOption("--units").getValue()) || isTerminal();
+    }
+
+    @Override
+    public boolean isTerminal() {
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     }
 
     @Override

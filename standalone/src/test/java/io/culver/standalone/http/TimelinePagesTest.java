@@ -195,9 +195,13 @@ class TimelinePagesTest {
         on(9, bob, "SELECT INBOX", "MOVE 1:2 Private");
         Answer page = browser.get("/timeline");
         assertFalse(page.body().matches("(?s).*(Private|127.0.0.9|deleted from).*"), page.body());
-        assertSays(undo("to another folder"), "2 messages or folders stay");
+        assertSays(page, "to another folder");
+        assertFalse(page.body().contains("/timeline/undo"), "she cannot take it back");
         JsonNode rows = api.call(root, "timeline show", "account", bob).ok().get("rows");
         assertEquals(3, rows.size());
+        assertSays(
+                browser.post("/timeline/undo", "row", rows.at("/0/id").asText()),
+                "2 messages or folders stay");
         for (int i = 1; i < 3; i++) {
             assertEquals(
                     403,

@@ -6,11 +6,18 @@ import io.culver.mailbox.domain.Segment;
 import io.culver.mailbox.domain.SelectedRows;
 import io.culver.model.EmailId;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /** A mutable set of email ids. They are dense, so each takes two octets at most. */
 public final class EmailSet {
+    /** Up to this size, looking each id up is quicker than copying bitmaps. */
+    private static final int FEW = 32;
+
     private final Roaring64NavigableMap ids = new Roaring64NavigableMap();
 
     /** The contents of these messages. */
@@ -18,7 +25,7 @@ public final class EmailSet {
         EmailSet set = new EmailSet();
         for (Segment segment : messages.segments()) {
             for (int row = 0; row < segment.count(); row++) {
-                set.add(segment.email(row));
+                set.ids.addLong(segment.email(row).value());
             }
         }
         return set;
@@ -27,7 +34,12 @@ public final class EmailSet {
     /** The contents of these messages. */
     public static EmailSet of(List<SelectedRows> selected) {
         EmailSet set = new EmailSet();
-        selected.forEach(it -> it.rows().stream().forEach(row -> set.add(it.segment().email(row))));
+        for (SelectedRows it : selected) {
+            BitSet rows = it.rows();
+            for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
+                set.ids.addLong(it.segment().email(row).value());
+            }
+        }
         return set;
     }
 
@@ -52,7 +64,7 @@ public final class EmailSet {
     }
 
     /** Returns whether the set had the id. */
-    boolean remove(EmailId email) {
+    public boolean remove(EmailId email) {
         boolean hadIt = contains(email);
         ids.removeLong(email.value());
         return hadIt;
@@ -76,7 +88,31 @@ public final class EmailSet {
 
     /** A new set. */
     public EmailSet intersect(EmailSet other) {
-        return minus(minus(other));
+        if (other.size() < size()) {
+            return other.intersect(this);
+        }
+        if (size() > FEW) {
+            return minus(minus(other));
+        }
+        EmailSet both = new EmailSet();
+        ids.forEach(id -> {
+            if (other.ids.contains(id)) {
+                both.ids.addLong(id);
+            }
+        });
+        return both;
+    }
+
+    /** In ascending order. */
+    public void forEach(Consumer<EmailId> action) {
+        ids.forEach(id -> action.accept(new EmailId(id)));
+    }
+
+    /** A new set with the ids that any of these things has. */
+    public static <T> EmailSet union(Collection<T> things, Function<T, EmailSet> emails) {
+        EmailSet all = new EmailSet();
+        things.forEach(it -> all.addAll(emails.apply(it)));
+        return all;
     }
 
     public boolean contains(EmailId email) {

@@ -4,11 +4,8 @@ import java.time.Duration;
 
 /** The bounds of finding and undoing what happened to mail, with their reasons. */
 public final class PastLimits {
-    /** Deletions of one program in one mailbox are one loss, unless it pauses for longer. */
+    /** Changes of one device in one mailbox are one row, unless it pauses for longer. */
     public static final Duration LOSS_PAUSE = Duration.ofMinutes(5);
-
-    /** Losses of an account that are followed; beyond that, the smallest are left out. */
-    public static final int LOSSES = 5_000;
 
     /** Lost messages that one call keeps in memory: 50 to 100 octets of heap each. */
     public static final int LOST_MESSAGES = 2_000_000;

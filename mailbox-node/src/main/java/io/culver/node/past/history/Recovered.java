@@ -1,7 +1,9 @@
 package io.culver.node.past.history;
 
 import io.culver.mailbox.domain.NewMessage;
+import io.culver.mailbox.owner.CallOrigin;
 import io.culver.model.MailboxName;
+import io.culver.model.Origin;
 import io.culver.model.QuotaResource;
 import java.util.List;
 import java.util.Optional;
@@ -13,9 +15,22 @@ import java.util.Optional;
  * @param kept messages and mailboxes that stay as they are, as others have changed them since
  * @param shortages what the quota has no room for; only a preview can have any
  * @param examples some of the messages that come back; only a preview has any
+ * @param by the origin of its entries in the log
  */
 public record Recovered(
-        List<Mailbox> mailboxes, long kept, List<Shortage> shortages, List<NewMessage> examples) {
+        List<Mailbox> mailboxes,
+        long kept,
+        List<Shortage> shortages,
+        List<NewMessage> examples,
+        Origin by) {
+    Recovered(
+            List<Mailbox> mailboxes,
+            long kept,
+            List<Shortage> shortages,
+            List<NewMessage> examples) {
+        this(mailboxes, kept, shortages, examples, CallOrigin.current());
+    }
+
     /** What was done. */
     Recovered(List<Mailbox> mailboxes, long kept) {
         this(mailboxes, kept, List.of(), List.of());

@@ -3,6 +3,7 @@ package io.culver.node.past.history;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
+import io.culver.mailbox.domain.Request;
 import io.culver.model.Flag;
 import io.culver.model.FlagChange;
 import io.culver.model.Flags;
@@ -34,6 +35,7 @@ public final class RecoveryPlan {
     private final List<Rename> renames = new ArrayList<>();
     private final SortedMap<MailboxName, Target> targets = new TreeMap<>();
     private long kept;
+    private Request.RestoreMessages.Scope scope = Request.RestoreMessages.Scope.MAILBOX;
 
     record Rename(MailboxId mailbox, MailboxName from, MailboxName to) {}
 
@@ -147,6 +149,18 @@ public final class RecoveryPlan {
     /** Counts messages or mailboxes that stay as others have left them. */
     public void keep(long count) {
         kept += count;
+    }
+
+    /**
+     * Skips the messages that somebody else restores meanwhile to any mailbox, not just to theirs.
+     * Only for a plan that returns no content to two mailboxes.
+     */
+    public void restoreOnceInAccount() {
+        scope = Request.RestoreMessages.Scope.ACCOUNT;
+    }
+
+    Request.RestoreMessages.Scope scope() {
+        return scope;
     }
 
     Target target(MailboxName name) {

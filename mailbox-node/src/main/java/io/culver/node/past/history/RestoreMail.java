@@ -151,7 +151,7 @@ public final class RestoreMail {
     }
 
     /** Those of the contents that have this Message-ID; all without one. */
-    EmailSet named(AccountId account, Optional<String> messageId, EmailSet emails) {
+    public EmailSet named(AccountId account, Optional<String> messageId, EmailSet emails) {
         if (messageId.isEmpty()) {
             return emails;
         }
@@ -174,11 +174,7 @@ public final class RestoreMail {
             AccountId account, RecoveryPlan plan, Instant since, RecoveryRun run) {
         AccountOwner owner = owners.owner(account);
         var restorer = new MessageRestorer(owner, since, run, random);
-        return notified(
-                owner,
-                new RecoveryCommits(plan, restorer, Request.RestoreMessages.Scope.MAILBOX)
-                        .carryOut(),
-                run);
+        return notified(owner, new RecoveryCommits(plan, restorer, plan.scope()).carryOut(), run);
     }
 
     private Recovered notified(AccountOwner owner, Recovered recovered, RecoveryRun run) {

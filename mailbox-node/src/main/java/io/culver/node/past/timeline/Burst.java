@@ -1,13 +1,13 @@
 package io.culver.node.past.timeline;
 
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.DiscardedMail;
 import io.culver.mailbox.domain.MailboxState;
-import io.culver.mailbox.domain.Messages;
 import io.culver.mailbox.domain.SelectedRows;
+import io.culver.model.AccountId;
 import io.culver.model.FlagChange;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
-import io.culver.model.ModSeq;
 import io.culver.node.past.history.Author;
 import io.culver.node.past.history.EmailSet;
 import io.culver.node.past.history.PastChange;
@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Changes of one kind that one device made in one mailbox, without a long pause. */
+/**
+ * Changes of one kind that one device made in one mailbox, without a long pause; and what has
+ * happened to their messages since.
+ */
 public final class Burst {
     /** What happened. */
     public enum Kind {
@@ -42,129 +45,236 @@ public final class Burst {
         }
     }
 
+    /** Why changes were made. Only {@link #USER} gets a row, but ids can name the others. */
+    enum Cause {
+        USER,
+        /** Trash was emptied, which the rows that filled it show. */
+        EMPTYING,
+        EXPIRY,
+        /** A draft was replaced. */
+        DRAFT,
+        /** A row was taken back, which shows that. */
+        UNDO
+    }
+
+    /** The mailbox of another account to which deleted messages were moved. */
+    record Abroad(AccountId account, MailboxId mailbox) {}
+
     /** Changes with the same key can be one burst. */
     record Key(
             Device device,
             Kind kind,
             MailboxId mailbox,
             Optional<MailboxId> target,
-            Optional<FlagChange> flags) {
+            Optional<FlagChange> flags,
+            Cause cause,
+            Optional<Abroad> abroad) {
+        static Key of(PastChange at, Kind kind, MailboxState mailbox) {
+            return new Key(
+                    Device.of(at.entry()),
+                    kind,
+                    mailbox.id(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Cause.USER,
+                    Optional.empty());
+        }
+
+        Key to(MailboxId other) {
+            return new Key(device, kind, mailbox, Optional.of(other), flags, cause, abroad);
+        }
+
+        Key to(Abroad other) {
+            return new Key(device, kind, mailbox, target, flags, cause, Optional.of(other));
+        }
+
+        Key with(FlagChange change) {
+            return new Key(device, kind, mailbox, target, Optional.of(change), cause, abroad);
+        }
+
+        Key with(Cause other) {
+            return new Key(device, kind, mailbox, target, flags, other, abroad);
+        }
+
+        /** What one row of version 0.4 had in common. */
+        Key ofEarlierRow() {
+            return new Key(device, kind, mailbox, target, flags, Cause.USER, Optional.empty());
+        }
+
+        /** What one loss of version 0.4 had in common. */
+        Key ofEarlierLoss() {
+            return new Key(
+                    device.anywhere(),
+                    kind,
+                    mailbox,
+                    Optional.empty(),
+                    flags,
+                    Cause.USER,
+                    Optional.empty());
+        }
+
+        boolean isPlain() {
+            return cause == Cause.USER && abroad.isEmpty();
+        }
+
         String part() {
             return kind.letter + target.map(it -> String.valueOf(it.value())).orElse("");
         }
+
+        /** Tells the rows apart into which one run of deletions falls. */
+        String narrowPart() {
+            return part()
+                    + abroad.map(it ->
+                                    Integer.toUnsignedString(
+                                            (it.account + " " + it.mailbox.value()).hashCode()))
+                            .orElse("0");
+        }
     }
 
+    /**
+     * An entry of the log that says that it undoes the burst, with the messages that it returned.
+     */
+    record Undo(long seq, Instant time, Author author, EmailSet emails) {}
+
     final Key key;
+
+    /** Its first change. */
+    final Step step;
+
+    /** Whether an id names it. Only then are {@link #rows} and {@link #whereabouts} kept. */
+    final boolean isSelected;
+
     final EmailSet emails = new EmailSet();
 
-    /** The messages as they were. Only kept for a row that is asked for, as are the next two. */
-    final List<SelectedRows> rows = new ArrayList<>();
+    /** Those that have not been back since. Once back, a message is never open again. */
+    final EmailSet open = new EmailSet();
 
-    /** A renamed mailbox and those below it. */
-    final List<MailboxState> tree = new ArrayList<>();
+    /** Discarded messages that somebody has put into another mailbox than their former one. */
+    final EmailSet rescued = new EmailSet();
+
+    /** Discarded messages that were then deleted. */
+    final EmailSet emptied = new EmailSet();
+
+    /** No loss of this burst: they have expired, or the burst that discarded them counts them. */
+    final EmailSet excused = new EmailSet();
+
+    /** The ids that messages have got in another account. */
+    final EmailSet copies = new EmailSet();
+
+    final List<Undo> undos = new ArrayList<>();
+
+    /** The messages as they were. */
+    final List<SelectedRows> rows = new ArrayList<>();
 
     /** Where moved messages were moved last. */
     final Map<MailboxId, EmailSet> whereabouts = new HashMap<>();
 
-    private final MailboxState mailbox;
-    private final Optional<MailboxName> target;
-    private final Author author;
-    private final boolean isFromDiscarded;
-    private final boolean isToDiscarded;
-    private final ModSeq firstSeq;
-    private final Instant first;
-    private ModSeq lastSeq;
-    private Instant last;
+    /** What it has removed something from: its mailbox, or the parent of that. */
+    final Optional<MailboxId> container;
 
-    Burst(
-            PastChange at,
-            Key key,
-            MailboxState mailbox,
-            Optional<MailboxName> target,
-            Author author) {
-        this.key = key;
-        this.mailbox = mailbox.with(Messages.NONE);
-        this.target = target;
+    final Author author;
+    final long firstSeq;
+    final Instant first;
+    long lastSeq;
+    Instant last;
+
+    /** The first entry that brought something back. */
+    long firstReturn = Long.MAX_VALUE;
+
+    /** Whether its deleted or renamed mailbox has not been back since. */
+    boolean isDisplaced;
+
+    /** Whether the id of a row in the form of version 0.4 would name other bursts, too. */
+    boolean sharesRowId;
+
+    /** The same for the id of a loss. */
+    boolean sharesLossId;
+
+    Burst(PastChange at, Step step, Author author, boolean isSelected) {
+        this.key = step.key();
+        this.step = step.withoutMessages();
         this.author = author;
-        isFromDiscarded = DiscardedMail.kindOf(at.before(), mailbox).isPresent();
-        isToDiscarded = target.flatMap(it -> DiscardedMail.kindOf(at.before(), it)).isPresent();
-        firstSeq = at.seq();
+        this.isSelected = isSelected;
+        firstSeq = at.seq().value();
         lastSeq = firstSeq;
         first = at.time();
         last = first;
+        isDisplaced = isOfMailbox();
+        container =
+                isOfMailbox()
+                        ? mailbox()
+                                .name()
+                                .parent()
+                                .flatMap(at.before()::mailbox)
+                                .map(MailboxState::id)
+                        : Optional.of(key.mailbox);
     }
 
+    /** A return ends it, so that a row which is undone stays so. */
     boolean continuesAt(Instant time) {
-        return !isOfMailbox() && !time.isAfter(last.plus(PastLimits.LOSS_PAUSE));
+        boolean hasEnded =
+                kind() == Kind.FLAGGED ? !undos.isEmpty() : firstReturn != Long.MAX_VALUE;
+        return !isOfMailbox() && !hasEnded && !time.isAfter(last.plus(PastLimits.LOSS_PAUSE));
     }
 
     void add(PastChange at, EmailSet more) {
-        lastSeq = at.seq();
+        lastSeq = at.seq().value();
         last = at.time();
         emails.addAll(more);
     }
 
-    public RowRange range() {
-        return new RowRange(firstSeq.value(), lastSeq.value(), key.part());
+    void follow(MailboxId source, MailboxId target, EmailSet moved) {
+        EmailSet here = whereabouts.get(source);
+        if (here != null) {
+            EmailSet leaving = moved.intersect(here);
+            here.removeAll(leaving);
+            whereabouts.computeIfAbsent(target, _ -> new EmailSet()).addAll(leaving);
+        }
     }
 
-    public Kind kind() {
+    Kind kind() {
         return key.kind;
     }
 
     /** As it was then, without messages. */
-    public MailboxState mailbox() {
-        return mailbox;
+    MailboxState mailbox() {
+        return step.mailbox();
     }
 
-    /** Where messages were moved to, or the new name of the mailbox. */
-    public Optional<MailboxName> target() {
-        return target;
+    /** The mailbox in which it left its messages. */
+    MailboxId place() {
+        return key.target.orElse(key.mailbox);
     }
 
-    public Optional<FlagChange> flags() {
-        return key.flags;
-    }
-
-    public Author author() {
-        return author;
-    }
-
-    public Instant first() {
-        return first;
-    }
-
-    public Instant last() {
-        return last;
-    }
-
-    public EmailSet emails() {
-        return emails;
+    /** The messages that wait for an undo. */
+    EmailSet pending() {
+        return open.minus(rescued);
     }
 
     boolean isOfMailbox() {
         return kind() == Kind.MAILBOX_DELETED || kind() == Kind.MAILBOX_RENAMED;
     }
 
-    boolean isToDiscarded() {
-        return isToDiscarded;
+    boolean isUndoneBy(PastChange at) {
+        return at.undoes().filter(it -> it.first() <= lastSeq && firstSeq <= it.last()).isPresent();
     }
 
-    /** Whether mail that was neither in Trash nor in Junk is deleted, or on its way to that. */
-    public boolean isLoss() {
-        return !isFromDiscarded
-                && switch (kind()) {
-                    case DELETED, MARKED, MAILBOX_DELETED -> true;
-                    case MOVED, MAILBOX_RENAMED -> isToDiscarded;
-                    case FLAGGED, RESTORED -> false;
-                };
+    /** Whether its mailbox, under this name, is where the user had the mail. */
+    boolean isHomeAs(AccountState state, MailboxName name) {
+        return name.equals(mailbox().name())
+                || DiscardedMail.kindOf(state, name)
+                        .filter(it -> !step.from().equals(Optional.of(it)))
+                        .isEmpty();
+    }
+
+    /** Its mailbox, unless that is deleted or discarded. Then a namesake takes its place. */
+    Optional<MailboxState> original(AccountState state) {
+        return state.mailbox(key.mailbox).filter(it -> isHomeAs(state, it.name()));
     }
 
     boolean isWorthARow() {
-        return isOfMailbox()
-                || emails.size()
-                        >= (kind() == Kind.FLAGGED && !key.device.isOperation()
-                                ? TimelineLimits.FLAGGED
-                                : 1);
+        int least =
+                kind() == Kind.FLAGGED && !key.device.isOperation() ? TimelineLimits.FLAGGED : 1;
+        return key.cause == Cause.USER && (isOfMailbox() || emails.size() >= least);
     }
 }

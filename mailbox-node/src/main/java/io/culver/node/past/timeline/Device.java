@@ -28,4 +28,13 @@ record Device(Optional<AccountId> guest, Origin origin) {
     boolean isOperation() {
         return origin instanceof Origin.Operator;
     }
+
+    /** Without the address, as {@code account missing} of version 0.4 told devices apart. */
+    Device anywhere() {
+        if (origin instanceof Origin.Login it) {
+            var client = new Origin.Client(it.client().program(), Optional.empty());
+            return new Device(guest, new Origin.Login("", Instant.EPOCH, it.credential(), client));
+        }
+        return new Device(guest, Origin.UNKNOWN);
+    }
 }

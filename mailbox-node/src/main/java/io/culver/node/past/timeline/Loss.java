@@ -10,6 +10,7 @@ import java.time.Instant;
  *
  * @param id as {@code account missing} prints it
  * @param mailbox by the name that it had then
+ * @param gone those of the messages that no mailbox outside Trash has
  * @param inTrash how many of the messages Trash still has
  * @param wasDiscarded whether they were in Trash or Junk before
  */
@@ -22,6 +23,7 @@ public record Loss(
         Instant first,
         Instant last,
         EmailSet emails,
+        EmailSet gone,
         long inTrash,
         boolean wasDiscarded) {
     /** How the messages vanished. */

@@ -1,6 +1,7 @@
 package io.culver.node.past.timeline;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.DiscardedMail;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.SelectedRows;
@@ -28,14 +29,19 @@ public final class Present {
 
     private final AccountState now;
     private final Actor actor;
+    private final List<MailboxState> bins;
     private final Map<MailboxId, EmailSet> contents = new HashMap<>();
 
     /** A mailbox, and how many of some messages it has. */
     public record Place(MailboxName mailbox, long messages) {}
 
-    public Present(AccountState now, Actor actor) {
+    Present(AccountState now, Actor actor) {
         this.now = now;
         this.actor = actor;
+        bins =
+                now.mailboxes().stream()
+                        .filter(it -> DiscardedMail.kindOf(now, it).isPresent())
+                        .toList();
     }
 
     AccountState state() {
@@ -47,7 +53,15 @@ public final class Present {
         return NEEDED.stream().allMatch(mailbox.acl().rightsOf(actor)::contains);
     }
 
-    public boolean mayUseAny() {
+    boolean mayRead(MailboxState mailbox) {
+        return has(mailbox, Right.LOOKUP) && has(mailbox, Right.READ);
+    }
+
+    boolean mayInsertAnywhere() {
+        return now.mailboxes().stream().anyMatch(it -> has(it, Right.INSERT));
+    }
+
+    boolean mayUseAny() {
         return now.mailboxes().stream().anyMatch(this::mayUse);
     }
 
@@ -62,22 +76,26 @@ public final class Present {
         MailboxState then = burst.mailbox();
         Optional<MailboxState> home = home(burst);
         return mayUse(then)
+                && now.mailbox(then.id()).map(this::mayUse).orElse(true)
                 && home.map(this::mayUse).orElseGet(() -> mayCreate(then.name()))
                 && switch (burst.kind()) {
                     case DELETED, MOVED, MARKED, RESTORED, MAILBOX_DELETED -> true;
                     case FLAGGED -> home.isPresent() && mayChangeFlags(burst, home.get());
-                    case MAILBOX_RENAMED -> mayRenameBack(then);
+                    case MAILBOX_RENAMED -> mayRenameBack(burst);
                 };
     }
 
-    private boolean mayRenameBack(MailboxState then) {
-        return mayCreate(then.name())
-                && now.mailbox(then.id()).filter(renamed -> has(renamed, Right.DELETE)).isPresent();
+    /** A discarded mailbox that is gone needs no more than a deleted one. */
+    private boolean mayRenameBack(Burst burst) {
+        return mayCreate(burst.mailbox().name())
+                && now.mailbox(burst.key.mailbox())
+                        .map(it -> has(it, Right.DELETE))
+                        .orElseGet(burst.step::discards);
     }
 
     /** The rights of {@link #mayUse} suffice for {@code \Deleted} alone. */
     private boolean mayChangeFlags(Burst burst, MailboxState mailbox) {
-        if (burst.flags().orElseThrow().flags().equals(Flags.of(Flag.DELETED))) {
+        if (burst.key.flags().orElseThrow().flags().equals(Flags.of(Flag.DELETED))) {
             return true;
         }
         return mailbox.ownSeen().isEmpty() && has(mailbox, Right.WRITE) && has(mailbox, Right.SEEN);
@@ -98,7 +116,7 @@ public final class Present {
 
     /** Takes the messages out of a renamed tree that a guest cannot read now. */
     void narrow(Burst burst) {
-        if (actor instanceof Actor.Guest && burst.kind() == Burst.Kind.MAILBOX_RENAMED) {
+        if (actor instanceof Actor.Guest && burst.step.onlyRenames()) {
             EmailSet readable = new EmailSet();
             now.mailboxes().stream()
                     .filter(this::mayUse)
@@ -107,23 +125,25 @@ public final class Present {
         }
     }
 
-    /** The target of a burst, unless a guest may not know it. */
-    public Optional<MailboxName> target(Burst burst) {
-        return burst.target()
-                .filter(_ ->
-                        actor instanceof Actor.Owner
-                                || now.mailbox(burst.key.target().orElse(burst.mailbox().id()))
-                                        .filter(it -> has(it, Right.LOOKUP))
-                                        .isPresent());
+    /** The target of a row, unless a guest may not know it. */
+    public Optional<MailboxName> target(Row row) {
+        Burst burst = row.main();
+        boolean isKnown =
+                isOwner()
+                        || burst.key.abroad().isPresent()
+                        || now.mailbox(burst.place())
+                                .filter(it -> has(it, Right.LOOKUP))
+                                .isPresent();
+        return burst.step.target().filter(_ -> isKnown);
     }
 
     boolean isOwner() {
         return actor instanceof Actor.Owner;
     }
 
-    /** The mailbox of a burst, or its namesake if it was deleted. */
+    /** The mailbox of a burst, or its namesake if it was deleted or discarded. */
     Optional<MailboxState> home(Burst burst) {
-        return now.mailbox(burst.mailbox().id()).or(() -> now.mailbox(burst.mailbox().name()));
+        return burst.original(now).or(() -> now.mailbox(burst.mailbox().name()));
     }
 
     EmailSet contents(MailboxState mailbox) {
@@ -132,10 +152,14 @@ public final class Present {
 
     /** Where these messages are now, the largest share first. */
     public List<Place> places(EmailSet emails) {
-        return now.mailboxes().stream()
-                .filter(it -> it.messages().count() > 0 && mayUse(it))
-                .map(it -> new Place(it.name(), emails.intersect(contents(it)).size()))
-                .filter(it -> it.messages > 0)
+        return largest(
+                now.mailboxes().stream()
+                        .filter(it -> it.messages().count() > 0 && mayUse(it))
+                        .map(it -> new Place(it.name(), emails.intersect(contents(it)).size())));
+    }
+
+    static List<Place> largest(Stream<Place> places) {
+        return places.filter(it -> it.messages > 0)
                 .sorted(
                         Comparator.comparingLong(Place::messages)
                                 .reversed()
@@ -144,31 +168,108 @@ public final class Present {
                 .toList();
     }
 
-    /** Whether these messages of a burst are as they were before it. */
-    public boolean isUndone(Burst burst, EmailSet emails) {
-        Optional<MailboxState> home = home(burst);
-        EmailSet atHome = home.map(it -> emails.intersect(contents(it))).orElseGet(EmailSet::new);
-        return switch (burst.kind()) {
-            case DELETED, MOVED, MAILBOX_DELETED ->
-                    home.isPresent() && atHome.size() == emails.size();
-            case MAILBOX_RENAMED ->
-                    home.isPresent() && isRenamedBack(burst.mailbox(), home.get(), atHome);
-            case RESTORED -> atHome.isEmpty();
-            case MARKED, FLAGGED -> false;
-        };
+    /** Where a burst has left its messages; for a deleted target of a move, its namesake. */
+    Optional<MailboxState> place(Burst burst) {
+        Optional<MailboxName> name =
+                burst.step.target().filter(_ -> burst.kind() == Burst.Kind.MOVED);
+        return now.mailbox(burst.place()).or(() -> name.flatMap(now::mailbox));
     }
 
-    /** Another mailbox with the former name counts only if it has some of the messages. */
-    private static boolean isRenamedBack(MailboxState then, MailboxState home, EmailSet atHome) {
-        return home.name().equals(then.name())
-                && (home.id().equals(then.id()) || !atHome.isEmpty());
+    /** Whether the user may take mail out of the place to which a burst has moved it. */
+    boolean mayTakeBack(Burst burst) {
+        return place(burst).map(this::mayUse).orElse(isOwner() || burst.isOfMailbox());
+    }
+
+    /** Trash, Junk and the mailboxes below them. */
+    List<MailboxState> bins() {
+        return bins;
+    }
+
+    /** Those of the messages that these mailboxes have. */
+    EmailSet within(List<MailboxState> mailboxes, EmailSet emails) {
+        return EmailSet.union(mailboxes, it -> emails.intersect(contents(it)));
+    }
+
+    /** Whether an undo would change anything for these messages of a row, or for its mailboxes. */
+    public boolean canUndo(Row row, EmailSet emails) {
+        return row.bursts().stream()
+                .anyMatch(it -> lacksMailbox(it) || !undoable(it).intersect(emails).isEmpty());
+    }
+
+    /** Whether an undo would delete mail, or put it into Trash or Junk. */
+    public boolean undoRemoves(Row row) {
+        Burst burst = row.main();
+        Step step = burst.step;
+        if (step.rescues() || step.discards() || step.deletes() || step.target().isEmpty()) {
+            return step.rescues();
+        }
+        // Its mailboxes may have entered or left Trash since.
+        MailboxName former = burst.mailbox().name();
+        MailboxName home =
+                step.onlyRenames() ? former : home(burst).map(MailboxState::name).orElse(former);
+        return place(burst)
+                .filter(it ->
+                        step.between(DiscardedMail.kindOf(now, it), DiscardedMail.kindOf(now, home))
+                                .discards())
+                .isPresent();
+    }
+
+    private EmailSet undoable(Burst burst) {
+        if (burst.step.deletes()) {
+            return lacking(burst);
+        }
+        if (!mayTakeBack(burst)) {
+            return new EmailSet();
+        }
+        if (burst.step.discards()) {
+            EmailSet lacking = lacking(burst);
+            return lacking.minus(within(bins.stream().filter(it -> !mayUse(it)).toList(), lacking));
+        }
+        return within(
+                place(burst).stream().toList(),
+                burst.kind() == Burst.Kind.MOVED ? lacking(burst) : burst.open);
+    }
+
+    /** The messages of a burst that have not been back, and of which their mailbox has no copy. */
+    EmailSet lacking(Burst burst) {
+        EmailSet pending = burst.pending();
+        home(burst).ifPresent(it -> pending.removeAll(contents(it)));
+        return pending;
+    }
+
+    /** Whether an undo would create or rename the mailbox of a burst, even without messages. */
+    boolean lacksMailbox(Burst burst) {
+        if (burst.step.onlyRenames()) {
+            return burst.isDisplaced && now.mailbox(burst.key.mailbox()).isPresent();
+        }
+        // Nobody wants an empty folder back in Trash whose mail has returned to its former place.
+        return burst.isDisplaced
+                && home(burst).isEmpty()
+                && (burst.step.from().isEmpty() || burst.emails.isEmpty());
+    }
+
+    /**
+     * The one definition of lost mail: a user has deleted or trashed it, and it has not been back.
+     */
+    EmailSet missing(Burst burst) {
+        return burst.key.isPlain() && burst.step.loses()
+                ? lacking(burst).minus(burst.excused)
+                : new EmailSet();
+    }
+
+    public EmailSet missing(Row row) {
+        return EmailSet.union(row.bursts(), this::missing);
+    }
+
+    boolean missesMailbox(Burst burst) {
+        return burst.step.loses() && burst.step.from().isEmpty() && lacksMailbox(burst);
     }
 
     /** The messages of a burst as they were; restored ones as they are. */
-    public Stream<NewMessage> messages(Burst burst, EmailSet emails) {
+    Stream<NewMessage> messages(Burst burst, EmailSet emails) {
         List<SelectedRows> rows =
                 burst.kind() == Burst.Kind.RESTORED
-                        ? home(burst).map(it -> it.messages().all()).orElse(List.of())
+                        ? place(burst).map(it -> it.messages().all()).orElse(List.of())
                         : burst.rows;
         EmailSet taken = new EmailSet();
         return NewMessage.stream(rows)

@@ -38,8 +38,8 @@ final class ReplacedDrafts {
         return at.time().isAfter(it.time.plus(TimelineLimits.DRAFT_TIME));
     }
 
-    /** Removes replaced drafts from the contents of messages that are being deleted. */
-    void leaveOut(PastChange at, MailboxState mailbox, List<SelectedRows> rows, EmailSet emails) {
+    /** The replaced drafts among the contents of messages that are being deleted. */
+    EmailSet among(PastChange at, MailboxState mailbox, List<SelectedRows> rows, EmailSet emails) {
         if (emails.size() == 1 && !stored.isEmpty()) {
             NewMessage message = NewMessage.all(rows).getFirst();
             Device device = Device.of(at.entry());
@@ -55,6 +55,6 @@ final class ReplacedDrafts {
                 stored.remove(device);
             }
         }
-        emails.removeAll(replaced);
+        return emails.intersect(replaced);
     }
 }

@@ -25,5 +25,31 @@ public final class TimelineLimits {
     /** Pairs of device and target whose copies out of one mailbox are remembered. */
     static final int COPIES = 100;
 
+    /** Subjects that a row shows: each is an envelope to read. */
+    public static final int SUBJECTS = 3;
+
+    /**
+     * Mail that is deleted from Trash later than this was kept there, so that is an accident of its
+     * own.
+     */
+    public static final Duration EMPTIED_WITHIN = Duration.ofDays(1);
+
+    /**
+     * A user's latest uploads to one account that can be halves of moves: 200 octets of heap each.
+     */
+    public static final int ARRIVALS = 50_000;
+
+    /** Uploads with one size and date that are compared with a deleted message. */
+    static final int LOOKALIKES = 200;
+
+    /** Envelopes that one call reads to compare halves of moves. Then size and date must do. */
+    static final int COMPARED = 2_000;
+
+    /** What each read counts beside its envelopes. */
+    static final int COMPARED_PER_READ = 10;
+
+    /** By how much the clocks of the nodes that commit the halves of a move may differ. */
+    static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
+
     private TimelineLimits() {}
 }

@@ -1,8 +1,6 @@
 package io.culver.node.past.undo;
 
 import io.culver.mailbox.domain.AccountState;
-import io.culver.mailbox.domain.Change;
-import io.culver.mailbox.domain.DiscardedMail;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMailbox;
@@ -16,7 +14,6 @@ import io.culver.model.Flags;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
-import io.culver.model.Origin;
 import io.culver.model.SpecialUse;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
@@ -226,11 +223,7 @@ final class MessageTrails implements MailVisitor {
 
     @Override
     public void expunged(PastChange at, MailboxState mailbox, UidSet uids) {
-        // Versions before 0.4 did not record it, and their rounds had no origin.
-        boolean isExpiry =
-                (at.entry().change() instanceof Change.MessagesExpunged it && it.isExpiry())
-                        || (at.entry().origin() instanceof Origin.Unknown
-                                && DiscardedMail.kindOf(at.before(), mailbox).isPresent());
+        boolean isExpiry = at.isExpiryIn(mailbox);
         follow(
                 mailbox,
                 uids,
