@@ -23,6 +23,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -50,7 +51,8 @@ public final class ConsoleProgram {
     /**
      * Measures.
      *
-     * @param arguments the root of the project, and an empty directory
+     * @param arguments the root of the project, an empty directory, and optionally the checkout of
+     *     another version, whose timeline is measured beside this one
      */
     public static void main(String[] arguments) throws Exception {
         Locale.setDefault(Locale.ROOT);
@@ -59,23 +61,58 @@ public final class ConsoleProgram {
         Machine.setting("perf/console")
                 .forEach((key, value) ->
                         program.text.append("- **%s**: %s\n".formatted(key, value)));
-        program.run(home, Path.of(arguments[1]));
+        Path directory = Path.of(arguments[1]);
+        if (arguments.length > 2) {
+            program.compare(List.of(Path.of(arguments[2]), home), directory);
+        } else {
+            program.run(home, directory);
+        }
         KeptResults.of(home, "perf/console").finish(program.text.toString());
     }
 
-    private void run(Path home, Path directory) throws IOException, InterruptedException {
-        try (var server =
-                        new SiteProcess(
-                                CulverBuild.of(home),
-                                directory,
-                                new StoreSetting.Embedded(),
-                                Map.of("culver.http.enabled", true, "culver.http.port", port));
-                var browser = HttpClient.newBuilder().cookieHandler(new CookieManager()).build()) {
-            server.addAccounts(List.of(ADA));
-            Path mbox = directory.resolve("mail.mbox");
+    private SiteProcess start(Path checkout, Path directory)
+            throws IOException, InterruptedException {
+        return new SiteProcess(
+                CulverBuild.of(checkout),
+                directory,
+                new StoreSetting.Embedded(),
+                Map.of("culver.http.enabled", true, "culver.http.port", port));
+    }
+
+    private static HttpClient browser() {
+        return HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
+    }
+
+    /** The second series shows a server whose code is compiled. */
+    private void compare(List<Path> checkouts, Path directory)
+            throws IOException, InterruptedException {
+        for (Path checkout : checkouts) {
+            try (var server = start(checkout, directory);
+                    var browser = browser()) {
+                fill(server, directory);
+                logIn(browser);
+                report("\n" + checkout.getFileName() + ":\n\n");
+                measure(browser, "/timeline", "Next page");
+                measure(browser, "/timeline", "Next page");
+            }
+        }
+    }
+
+    private static void fill(SiteProcess server, Path directory)
+            throws IOException, InterruptedException {
+        server.addAccounts(List.of(ADA));
+        Path mbox = directory.resolve("mail.mbox");
+        if (Files.notExists(mbox)) {
             var _ = new BenchmarkMail().writeMbox(mbox, MESSAGES);
-            server.importMbox(ADA, mbox);
-            change(server);
+        }
+        server.importMbox(ADA, mbox);
+        change(server);
+    }
+
+    private void run(Path home, Path directory) throws IOException, InterruptedException {
+        try (var server = start(home, directory);
+                var browser = browser()) {
+            fill(server, directory);
             server.addAccounts(
                     IntStream.range(1, ACCOUNTS)
                             .mapToObj(it -> "user" + it + "@" + DOMAIN)
@@ -93,18 +130,7 @@ public final class ConsoleProgram {
                                     false,
                                     false,
                                     Optional.empty()));
-            var _ =
-                    browser.send(
-                            request(
-                                            "/login?name="
-                                                    + ADA
-                                                    + "&password="
-                                                    + URLEncoder.encode(
-                                                            TestAccount.PASSWORD,
-                                                            StandardCharsets.UTF_8))
-                                    .POST(HttpRequest.BodyPublishers.noBody())
-                                    .build(),
-                            HttpResponse.BodyHandlers.discarding());
+            logIn(browser);
             measure(browser, "/preferences", "Log out");
             measure(browser, "/timeline", "Next page");
             measure(browser, "/timeline?q=the", "Get mail back");
@@ -135,6 +161,16 @@ public final class ConsoleProgram {
         }
     }
 
+    private void logIn(HttpClient browser) throws IOException, InterruptedException {
+        String password = URLEncoder.encode(TestAccount.PASSWORD, StandardCharsets.UTF_8);
+        var _ =
+                browser.send(
+                        request("/login?name=" + ADA + "&password=" + password)
+                                .POST(HttpRequest.BodyPublishers.noBody())
+                                .build(),
+                        HttpResponse.BodyHandlers.discarding());
+    }
+
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .header("Sec-Fetch-Site", "same-origin");
@@ -160,6 +196,10 @@ public final class ConsoleProgram {
                         path,
                         millis[0],
                         Samples.of(millis).median());
+        report(line);
+    }
+
+    private void report(String line) {
         System.out.print(line);
         text.append(line);
     }
