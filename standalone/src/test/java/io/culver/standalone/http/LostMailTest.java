@@ -32,6 +32,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -211,6 +213,21 @@ class LostMailTest {
                                 new TimelineRow.Copies(name(it.team), new MailboxName(name), 1))
                         .toList(),
                 done.copies());
+    }
+
+    @Test
+    void aMoveOfMoreMessagesThanAreComparedIsOneRow() {
+        var it = new Accidents(api, root, 0);
+        IntStream.range(1000, 2100)
+                .mapToObj(number ->
+                        " \"01-Jan-2026 00:00:00 +0000\" {17+}\r\nSubject: " + number + "\r\n\r\n")
+                .gather(Gatherers.windowFixed(100))
+                .forEach(some -> it.ada.imap("APPEND Sent" + String.join("", some)));
+        it.ada.imap("SELECT Sent", "MOVE 1:*" + teamsInbox(it));
+
+        assertEquals(
+                List.of("MOVED 1100"),
+                rows(it.ada).stream().map(row -> row.kind() + " " + row.messages()).toList());
     }
 
     @Test
