@@ -3,6 +3,7 @@ package io.culver.standalone.http;
 import static io.culver.standalone.http.Browser.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.node.past.timeline.TimelineLimits;
@@ -17,6 +18,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -146,6 +149,122 @@ class TimelinePagesTest {
                 "1 message is back");
         assertSays(undo("5 messages deleted"), "4 messages are back");
         assertEquals(List.of(5, 5), List.of(count(ada, "Invoices"), count(ada, "Tax")));
+    }
+
+    @Test
+    void theTopmostButtonNeverDeletes() throws IOException {
+        for (String it : List.of("Tax", "Invoices")) {
+            fill(ada, it, 5);
+            empty(1, ada, it);
+        }
+        assertSays(browser.get("/timeline"), "5 messages deleted from Tax Tax no. ");
+
+        assertSays(undo("Undo"), "5 messages are back");
+        assertSays(undo("Undo"), "5 messages are back");
+
+        assertFalse(browser.get("/timeline").body().contains("action=\"/timeline/undo"));
+        assertEquals(List.of(5, 5), List.of(count(ada, "Tax"), count(ada, "Invoices")));
+    }
+
+    @Test
+    void aRowKeepsItsResultWhenTheMailIsFiled() throws IOException {
+        fill(ada, "INBOX", 6);
+        empty(1, ada, "INBOX");
+        assertSays(undo("6 messages deleted"), "6 messages are back");
+        on(1, ada, "SELECT INBOX", "MOVE 1:* Archive");
+
+        Answer page = browser.get("/timeline");
+        assertSays(
+                page,
+                "now: 6 in Archive 6 messages brought back",
+                "Delete them again …: 6 messages deleted from Inbox");
+        assertFalse(Browser.text(page.body()).contains("Undo: 6 messages deleted"));
+    }
+
+    @Test
+    void asksBeforeItDeletesMailAgain() throws IOException {
+        fill(ada, "INBOX", 3);
+        empty(1, ada, "INBOX");
+        String ofResult = link(undo("3 messages deleted"), "Reverse this");
+        String ofRow = link(browser.get("/timeline"), "Delete them again");
+
+        for (String it : List.of(ofResult, ofRow)) {
+            assertSays(browser.get(it), "Are you sure?", "3 messages will be deleted");
+            assertSays(browser.post(it), "Are you sure?");
+        }
+        assertEquals(3, count(ada, "INBOX"));
+
+        assertSays(
+                browser.post(Browser.form(browser.get(ofRow), "Yes"), "confirmed", "yes"),
+                "3 messages were deleted");
+        assertEquals(0, count(ada, "INBOX"));
+        assertSays(undo("3 messages deleted"), "3 messages are back");
+    }
+
+    private static String link(Answer page, String text) {
+        Matcher link = Pattern.compile("href=\"([^\"]*)\">" + text).matcher(page.body());
+        assertTrue(link.find(), () -> text + " in " + Browser.text(page.body()));
+        return link.group(1).replace("&amp;", "&");
+    }
+
+    @Test
+    void asksBeforeARuleDiscardsMail() {
+        String rule = "/filters/add?field=subject&match=is&value=offer&discard=on";
+
+        assertSays(browser.post(rule), "matches offer will be discarded");
+        assertSays(browser.get("/filters"), "There are no rules");
+        assertSays(browser.post(rule, "confirmed", "yes"), "Subject is offer");
+    }
+
+    @Test
+    void aFullQuotaNamesBothAmountsAndLeadsToTheMessages() throws IOException {
+        fill(ada, "Invoices", 7);
+        empty(1, ada, "Invoices");
+        fill(ada, "INBOX", 4);
+        api.call(root, "account quota", "account", ada, "messages", 9).ok();
+
+        Answer page = undo("7 messages deleted");
+        assertSays(page, "Messages to bring back: 7; room for: 5", "Nothing was changed");
+        assertFalse(page.body().contains("Task "));
+        assertSays(
+                browser.get(link(page, "Choose which")), "Invoices no. 7", "Undo for the ticked");
+    }
+
+    @Test
+    void oneAccidentIsOneSentence() throws IOException {
+        for (String it : List.of("INBOX", "Tax", "Tax/2025", "Tax/2026")) {
+            fill(ada, it, 2);
+        }
+        on(
+                1,
+                ada,
+                "SELECT INBOX",
+                "MOVE 1:* Trash",
+                "DELETE Tax/2025",
+                "DELETE Tax/2026",
+                "DELETE Tax");
+        empty(1, ada, "Trash");
+
+        assertSays(
+                undo("2 messages moved from Inbox to Trash, then deleted there"),
+                "2 messages are back. Inbox");
+        assertSays(
+                undo("Folder Tax and 2 subfolders deleted with 6 messages"), "6 messages are back");
+    }
+
+    @Test
+    void saysThatATeamStillHasWhatWasMovedThere() throws IOException {
+        String team = newAccount();
+        share(team, "INBOX", "lrswite");
+        fill(ada, "Payslips", 3);
+        on(1, ada, "SELECT Payslips", "MOVE 1:3 \"Other Users/" + team + "/INBOX\"");
+        String copies = team + " still has 3 of them in Inbox";
+
+        assertSays(
+                undo("3 messages moved from Payslips to Inbox of " + team),
+                "3 messages are back",
+                copies);
+        assertSays(browser.get("/timeline"), copies);
     }
 
     private void share(String owner, String mailbox, String rights) {
