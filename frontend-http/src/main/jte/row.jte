@@ -32,6 +32,7 @@
     <form class="card" method="post" action="${v.action("/timeline/undo", "row", id, "q", v.form().text("q"), "ticked", "yes")}">
         @if(mayTick && !page.messages().isEmpty())
             <div class="card-header">
+                @if(removes)<input type="hidden" name="removes" value="yes">@endif
                 <button class="btn btn-sm ${removes ? "btn-link" : "btn-outline-primary"}">${t.text("timeline.undo-ticked")}</button>
             </div>
         @endif

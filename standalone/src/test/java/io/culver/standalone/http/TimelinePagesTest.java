@@ -201,6 +201,26 @@ class TimelinePagesTest {
         assertSays(undo("3 messages deleted"), "3 messages are back");
     }
 
+    @Test
+    void asksBeforeMailReturnsToTrash() throws IOException {
+        fill(ada, "Trash", 2);
+        on(1, ada, "SELECT Trash", "MOVE 1:* INBOX");
+
+        Answer page = browser.get("/timeline");
+        assertFalse(page.body().contains("action=\"/timeline/undo"));
+        assertSays(browser.get(link(page, "Reverse this")), "Are you sure?", "Trash moved back: 2");
+
+        Answer row = browser.get(link(page, "Show messages"));
+        Object[] fields =
+                Pattern.compile("name=\"(removes|message)\" value=\"([^\"]*)")
+                        .matcher(row.body())
+                        .results()
+                        .flatMap(it -> Stream.of(it.group(1), it.group(2)))
+                        .toArray();
+        assertSays(browser.post(Browser.form(row, "ticked"), fields), "Are you sure?");
+        assertEquals(2, count(ada, "INBOX"));
+    }
+
     private static String link(Answer page, String text) {
         Matcher link = Pattern.compile("href=\"([^\"]*)\">" + text).matcher(page.body());
         assertTrue(link.find(), () -> text + " in " + Browser.text(page.body()));

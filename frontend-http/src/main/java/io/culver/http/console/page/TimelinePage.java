@@ -110,7 +110,9 @@ final class TimelinePage {
 
     private static Response undo(Visit visit) {
         UndoRow undo = operation(visit, false);
-        return undo.row().mayRemove() && !visit.form().has("confirmed")
+        // An id does not show that its undo moves mail to Trash, so that row's form says it.
+        boolean removes = undo.row().mayRemove() || visit.form().has("removes");
+        return removes && !visit.form().has("confirmed")
                 ? ask(visit)
                 : TasksPage.start(visit, undo);
     }
