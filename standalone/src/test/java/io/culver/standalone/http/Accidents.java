@@ -183,7 +183,7 @@ final class Accidents {
             jmap(
                     user.in(owner),
                     "Email/set",
-                    "destroy: [" + each(mail, it -> ids.get(it.subject)) + "]");
+                    "destroy: [" + each(mail, it -> ids.getOrDefault(it.subject, "")) + "]");
         } else {
             imap(
                     user,

@@ -155,7 +155,7 @@ interface Selection {
         }
 
         private boolean areAlike(Burst.Key one, Burst.Key other) {
-            return letter == LossId.EXPUNGED || letter == LossId.TRASHED
+            return (letter == LossId.EXPUNGED || letter == LossId.TRASHED)
                     ? one.ofEarlierLoss().equals(other.ofEarlierLoss())
                     : one.equals(other);
         }
