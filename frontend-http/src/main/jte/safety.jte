@@ -68,7 +68,7 @@
                         v.action("/safety/stop-script"), null, v.may(DeactivateScript.class), "safety.stop-script")
                 @endif
                 @if(!filters.discarding().isEmpty())
-                    @template.part.removable(v, t.say("safety.discarding", filters.discarding()),
+                    @template.part.removable(v, t.say("safety.discarding", filters.discarding().stream().map(it -> sentences.script(it.value())).toList()),
                         v.action("/safety/stop-script"), null, v.may(DeactivateScript.class), "safety.stop-script")
                 @endif
             @endif

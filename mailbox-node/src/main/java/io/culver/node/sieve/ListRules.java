@@ -50,6 +50,9 @@ public record ListRules(
     /** A rule with its id. */
     public record Entry(String id, Rule rule) {}
 
+    /** The script that holds the rules. */
+    public static final ScriptName SCRIPT = SimpleFilters.RULES;
+
     @Override
     public Audit audit() {
         return Audit.of("list-filters").withAccount(account);

@@ -234,6 +234,10 @@ class TimelinePagesTest {
         assertSays(browser.post(rule), "matches offer will be discarded");
         assertSays(browser.get("/filters"), "There are no rules");
         assertSays(browser.post(rule, "confirmed", "yes"), "Subject is offer");
+        assertSays(
+                browser.get("/safety"),
+                "discard or reject mail: the rules under Filters",
+                "rejects mail: the rules under Filters");
     }
 
     @Test

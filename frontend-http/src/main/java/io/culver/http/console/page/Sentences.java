@@ -9,6 +9,7 @@ import io.culver.node.access.Access;
 import io.culver.node.api.PrivateText;
 import io.culver.node.past.ChangeAuthor;
 import io.culver.node.past.HistoryChange;
+import io.culver.node.sieve.ListRules;
 import io.culver.node.trail.AccessTrail;
 import java.util.List;
 import java.util.Locale;
@@ -81,12 +82,31 @@ public record Sentences(Words words) {
 
     public Content change(AccessTrail.Step step) {
         Content done = words.say(Words.key("access", step.kind()));
-        Content what = step.detail().map(it -> words.say("access.detail", done, it)).orElse(done);
+        Content what =
+                step.detail()
+                        .map(it ->
+                                words.say(
+                                        "access.detail",
+                                        done,
+                                        isAboutScript(step) ? script(it.value()) : it))
+                        .orElse(done);
         return step.share()
                 .map(it ->
                         words.say(
                                 "access.share", what, grantee(it.user(), it.group()), it.rights()))
                 .orElse(what);
+    }
+
+    private static boolean isAboutScript(AccessTrail.Step step) {
+        return step.kind() == AccessTrail.Kind.DISCARD_ADDED
+                || step.kind() == AccessTrail.Kind.DISCARD_REMOVED;
+    }
+
+    /** Users do not know the name of the script that holds their rules. */
+    public Content script(String name) {
+        return name.equals(ListRules.SCRIPT.value())
+                ? words.say("filters.own-rules")
+                : words.name(name);
     }
 
     public Content program(String id) {
