@@ -269,3 +269,19 @@ tests:
               summary: The store has never been backed up
               runbook: docs/operating/backup.md#when-backups-are-missing
       - {alertname: CulverBackupOld, eval_time: 39h, exp_alerts: []}
+
+  - name: refused pushes raise an alarm only if they are many, and a large share
+    interval: 1m
+    input_series:
+      - {series: 'culver_pushes_total{job="culver", outcome="refused"}', values: '0+1x60'}
+      - {series: 'culver_pushes_total{job="quiet", outcome="refused"}', values: '0x35 7x25'}
+      - {series: 'culver_pushes_total{job="busy", outcome="refused"}', values: '0+10x60'}
+      - {series: 'culver_pushes_total{job="busy", outcome="sent"}', values: '0+100x60'}
+    alert_rule_test:
+      - alertname: CulverPushesRefused
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver}
+            exp_annotations:
+              summary: Push services refuse many pushes
+              runbook: docs/reference/jmap.md#refused-pushes

@@ -306,3 +306,13 @@ groups:
         annotations:
           summary: "The store has never been backed up"
           runbook: docs/operating/backup.md#when-backups-are-missing
+      - alert: CulverPushesRefused
+        expr: >-
+          sum by (job) (increase(culver_pushes_total{outcome="refused"}[30m])) > 20
+          and sum by (job) (increase(culver_pushes_total{outcome="refused"}[30m]))
+          > 0.2 * sum by (job) (increase(culver_pushes_total{outcome=~"sent|refused"}[30m]))
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Push services refuse many pushes"
+          runbook: docs/reference/jmap.md#refused-pushes

@@ -132,6 +132,9 @@ culver:
     connections-per-address: 500
     # Recipients to which one account may send in an hour, by `culver.lmtp.relay`. Mailbox nodes read both keys. 0 turns sending off.
     recipients-per-hour: 200
+    # Where push services can reach you, such as `mailto:postmaster@example.org`. If empty, mailbox nodes use `culver.jmap.url` or
+    # `culver.console.address` if it is public, and otherwise the postmaster of the user's domain.
+    push-contact: ""
 
   pop3:
     # Whether front ends serve POP3. They listen on the address of IMAP, and take the same certificates,

@@ -98,6 +98,7 @@ public final class MailboxNode implements AutoCloseable {
                                             it.files.files(),
                                             it.settings.relay(),
                                             it.settings.outside(),
+                                            it.settings.pushContact(),
                                             it.walks.accounts().jobs(),
                                             it.history.trail())),
                     topic(GroupTopic.COMMANDS, it -> it.groups),

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param spamFilter learns what users move; closed with the node
  * @param outside the addresses that receivers and imports may have
  * @param throttle of logins to the console
+ * @param pushContact at which push services reach the operator
  */
 public record NodeSettings(
         ExpiryPeriods standardExpiry,
@@ -33,7 +34,8 @@ public record NodeSettings(
         SiteConfig site,
         ConsoleConfig console,
         Optional<NoticeConfig> notices,
-        RetentionRange retentions) {
+        RetentionRange retentions,
+        Optional<String> pushContact) {
     /** Without expiry, a spam filter and a relay. */
     public static final NodeSettings STANDARD =
             new NodeSettings(
@@ -47,5 +49,6 @@ public record NodeSettings(
                     SiteConfig.NONE,
                     ConsoleConfig.STANDARD,
                     Optional.empty(),
-                    RetentionRange.ANY);
+                    RetentionRange.ANY,
+                    Optional.empty());
 }

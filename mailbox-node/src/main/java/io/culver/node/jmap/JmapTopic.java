@@ -22,6 +22,7 @@ import io.culver.node.jmap.push.PushGuests;
 import io.culver.node.jmap.push.PushSender;
 import io.culver.node.jmap.push.PushSubscriptions;
 import io.culver.node.jmap.push.PushedStates;
+import io.culver.node.jmap.push.RefusalLog;
 import io.culver.node.jmap.push.VapidKey;
 import io.culver.node.jmap.send.EmailSender;
 import io.culver.node.jmap.send.SendingRights;
@@ -33,6 +34,7 @@ import io.culver.node.walk.NodeJobs;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
+import java.util.Optional;
 
 /** Uploads, sending, vacation responses and Web Push. */
 public record JmapTopic(
@@ -43,6 +45,7 @@ public record JmapTopic(
             ChunkedFiles files,
             RelaySetting relay,
             OutsideAddresses outside,
+            Optional<String> pushContact,
             NodeJobs jobs,
             AccessTrail trail) {
         NodeEnvironment node = core.node();
@@ -65,7 +68,7 @@ public record JmapTopic(
                         node.meters());
         // With connections of its own, so that slow push services delay no receiver.
         var http = new Webhooks(outside, core.threads(), node.clock());
-        PushSubscriptions pushes = pushes(core, http, trail);
+        PushSubscriptions pushes = pushes(core, http, pushContact, trail);
         var vacations = new VacationNotes(core.mail().owners(), forms);
         var guests = new PushGuests(pushes, core.mail().identifiers(), jobs);
         var own = new PushSender(pushes, new PushedStates(core.mail().owners(), rights, vacations));
@@ -82,7 +85,8 @@ public record JmapTopic(
                 List.of(new PushExpiry(pushes, guests).round()));
     }
 
-    private static PushSubscriptions pushes(MailboxService core, Webhooks http, AccessTrail trail) {
+    private static PushSubscriptions pushes(
+            MailboxService core, Webhooks http, Optional<String> contact, AccessTrail trail) {
         NodeEnvironment node = core.node();
         Registry registry = core.accounts().store().registry();
         var pushes =
@@ -97,9 +101,10 @@ public record JmapTopic(
                                 trail),
                         new PushCalls(
                                 http,
-                                new VapidKey(registry, core.secrets(), node.clock()),
+                                new VapidKey(registry, core.secrets(), node.clock(), contact),
                                 node.random(),
-                                node.meters()));
+                                node.meters(),
+                                new RefusalLog(node.clock())));
 
         core.accounts().revokedLogins().onEnd(pushes::revoke);
         return pushes;

@@ -104,7 +104,8 @@ public final class TestNode implements AutoCloseable {
                         usual.site(),
                         ConsoleConfig.STANDARD,
                         Optional.empty(),
-                        RetentionRange.ANY);
+                        RetentionRange.ANY,
+                        usual.pushContact());
         node =
                 new MailboxNode(
                         mailbox,

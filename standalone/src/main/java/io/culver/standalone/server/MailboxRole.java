@@ -172,7 +172,8 @@ final class MailboxRole {
                 settings.console().config(),
                 settings.console().notices(),
                 new RetentionRange(
-                        settings.http().shortestRetention(), settings.http().longestRetention()));
+                        settings.http().shortestRetention(), settings.http().longestRetention()),
+                settings.jmap().checkedPushContact(settings.console().address()));
     }
 
     private MailboxServiceConfig config() {

@@ -63,7 +63,8 @@ class ConfigFileTest {
                 shortest-retention: 1d, longest-retention: 2d}
               console: {address: ca, notice-from: 3, notice-language: de, administrators-need-second-factor: true, client-id: ci,
                 client-secret-file: cf, scope: cs, accept-provider-session: true, password-help: ph}
-              jmap: {enabled: true, port: 444, url: ju, trusted-proxies: jp, connections: 5, connections-per-address: 6, recipients-per-hour: 7}
+              jmap: {enabled: true, port: 444, url: ju, trusted-proxies: jp, connections: 5, connections-per-address: 6,
+                recipients-per-hour: 7, push-contact: pc}
               pop3: {enabled: true, port: 110, tls-port: 995, uidl-format: "%u", hide-keyword: h, mark-seen: true}
               names: {separator: ".", prefix: INBOX., utf8: false, other-users: user., shared: public, explicit-inbox: false}
               sieve: {enabled: true, port: 25, before: b, after: a, redirect-sender: r, notifications: 3, redirects: 9, actions: 10, million-steps: 11, body-mebibytes: 12, spam-header: s, spam-score-max: 7.5, virus-header: v, time-zone: z}
@@ -302,7 +303,7 @@ class ConfigFileTest {
         assertEquals(
                 new ConsoleSettings("ca", 3, "de", true, "ci", "cf", "cs", true, "ph"),
                 settings.console());
-        assertEquals(new JmapSettings(true, 444, "ju", "jp", 5, 6, 7), settings.jmap());
+        assertEquals(new JmapSettings(true, 444, "ju", "jp", 5, 6, 7, "pc"), settings.jmap());
         assertEquals(new Pop3Settings(true, 110, 995, "%u", "h", true), settings.pop3());
         assertEquals(new SieveSettings(true, 25), settings.sieve());
         assertEquals(

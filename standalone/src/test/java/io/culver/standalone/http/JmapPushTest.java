@@ -39,7 +39,11 @@ class JmapPushTest extends JmapFixture {
 
     @Override
     Map<String, Object> settings(Path data) {
-        return Map.of("culver.http.private-targets", "127.0.0.1,::1");
+        return Map.of(
+                "culver.http.private-targets",
+                "127.0.0.1,::1",
+                "culver.jmap.push-contact",
+                "mailto:operator@example.org");
     }
 
     @AfterAll
@@ -129,6 +133,7 @@ class JmapPushTest extends JmapFixture {
                         new ECDSAVerifier(
                                 (ECPublicKey) service.key(Base64.getUrlDecoder().decode(key)))));
         assertEquals(List.of(service.origin()), token.getJWTClaimsSet().getAudience());
+        assertEquals("mailto:operator@example.org", token.getJWTClaimsSet().getSubject());
     }
 
     /** RFC 8620 §7.2 */
@@ -394,9 +399,17 @@ class JmapPushTest extends JmapFixture {
         api.call(root, "group remove", "group", "team", "user", bob.name()).ok();
         ada.append("INBOX", "A: b\n\n");
         bob.append("INBOX", "A: b\n\n");
-        assertNotEquals(
-                shared.headers().get("Topic"), service.pushes.take().headers().get("Topic"));
+        assertPushed(bob, "EmailDelivery");
         assertPushed(
                 bob, "EmailDelivery"); // the retry for the shared account was due before this one
+    }
+
+    @Test
+    void repeatsARefusedVerification() throws Exception {
+        service.statuses.add(507);
+        String id = ada.create(TYPE, at("/"));
+        service.pushes.take();
+        JsonNode code = service.decrypt(service.pushes.take()).required("verificationCode");
+        assertEquals("", ada.update(TYPE, id, "verificationCode: " + code));
     }
 }

@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
  * 8620 §7.1
  */
 final class OwedPushes {
+    private static final Set<String> OF_MAIL = Set.of("Mailbox", "Thread", "Email");
+
     private final PushSubscriptions subscriptions;
     private final AccountId user;
     private final AccountId account;
@@ -31,8 +33,7 @@ final class OwedPushes {
 
     private static final class Owed {
         private final Set<String> types = new TreeSet<>();
-        private Instant due = Instant.MIN;
-        private int refusals;
+        private final PushAttempts attempts = new PushAttempts();
     }
 
     OwedPushes(PushSubscriptions subscriptions, AccountId user, AccountId account) {
@@ -54,7 +55,7 @@ final class OwedPushes {
     }
 
     boolean isDue() {
-        return owed.values().stream().anyMatch(it -> !it.due.isAfter(now()));
+        return owed.values().stream().anyMatch(it -> it.attempts.isDue(now()));
     }
 
     /** Also forgets what is owed to subscriptions that are not among these. */
@@ -75,7 +76,7 @@ final class OwedPushes {
         for (StoredPush to : all) {
             Owed it = owed.get(to.id());
             if (it != null
-                    && !it.due.isAfter(now())
+                    && it.attempts.isDue(now())
                     && send(type -> read.computeIfAbsent(type, states), to, it)) {
                 owed.remove(to.id());
             }
@@ -84,12 +85,7 @@ final class OwedPushes {
 
     /** Returns false if it is to be tried again. */
     private boolean send(UnaryOperator<String> states, StoredPush to, Owed push) {
-        if (push.refusals == PushLimits.ATTEMPTS) {
-            subscriptions.calls().count("dropped");
-            return true;
-        }
-        // A push may replace only one with the same account and types.
-        String topic = HashedState.hash(account + " " + push.types);
+
         String changed =
                 push.types.stream()
                         .map(it -> "\"" + it + "\":\"" + states.apply(it) + "\"")
@@ -97,20 +93,33 @@ final class OwedPushes {
         String json =
                 "{\"@type\":\"StateChange\",\"changed\":{\"%s\":{%s}}}"
                         .formatted(ObjectIds.of(account), changed);
-        Optional<EventCaller.Refusal> refusal = subscriptions.calls().post(to, topic, json);
+        Optional<EventCaller.Refusal> refusal =
+                subscriptions.calls().post(to, handling(push.types), json);
         if (refusal.isEmpty()) {
             return true;
         }
-        if (refusal.get().hasStatus(404) || refusal.get().hasStatus(410)) { // RFC 8030 §7.3
+        if (PushAttempts.isGone(refusal.get())) {
             subscriptions.remove(user, it -> it.id().equals(to.id()));
             return true;
         }
-        long pause =
-                Math.clamp(
-                        refusal.get().retryAfter().toSeconds(),
-                        PushLimits.FIRST_PAUSE.toSeconds() << push.refusals++,
-                        PushLimits.LONGEST_PAUSE.toSeconds());
-        push.due = now().plusSeconds(pause);
-        return false;
+        if (push.attempts.retryAfter(refusal.get(), now())) {
+            return false;
+        }
+        subscriptions.calls().count("dropped");
+        return true;
+    }
+
+    /**
+     * A push replaces a waiting one of the same topic. Google throttles pushes with a topic, and
+     * keeps only four topics for a device. So only the most frequent kind has one, and new mail
+     * never. RFC 8030 §5.4
+     */
+    private Map<String, String> handling(Set<String> types) {
+        if (types.contains("EmailDelivery")) {
+            return PushCalls.URGENT;
+        }
+        return account.equals(user) && OF_MAIL.containsAll(types)
+                ? Map.of("Topic", HashedState.hash(account + " " + types))
+                : Map.of();
     }
 }

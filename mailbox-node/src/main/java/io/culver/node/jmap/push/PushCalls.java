@@ -15,7 +15,15 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Posts to push services. RFC 8030 §5 */
-public record PushCalls(Webhooks http, VapidKey key, RandomGenerator random, MeterRegistry meters) {
+public record PushCalls(
+        Webhooks http,
+        VapidKey key,
+        RandomGenerator random,
+        MeterRegistry meters,
+        RefusalLog refusals) {
+    /** Wakes a device that saves power. RFC 8030 §5.3 */
+    static final Map<String, String> URGENT = Map.of("Urgency", "high");
+
     /** Fails with a {@link SetError}. Each connection is checked again. */
     void requireUsable(PushSubscription.Target target) {
         try {
@@ -47,25 +55,19 @@ public record PushCalls(Webhooks http, VapidKey key, RandomGenerator random, Met
                 : plain;
     }
 
-    /** A push replaces one of the same topic that still waits for the device. RFC 8030 §5.4 */
-    Optional<EventCaller.Refusal> post(StoredPush to, String topic, String json) {
+    /** Posts once, with these further headers. */
+    Optional<EventCaller.Refusal> post(StoredPush to, Map<String, String> handling, String json) {
         URI address = URI.create(to.target().url());
-        Map<String, String> headers =
-                new HashMap<>(
-                        Map.of(
-                                "Content-Type",
-                                "application/json",
-                                "TTL",
-                                String.valueOf(PushLimits.AGE.toSeconds()),
-                                "Topic",
-                                topic,
-                                "Authorization",
-                                key.authorization(address, to.contact())));
+        Map<String, String> headers = new HashMap<>(handling);
+        headers.put("Content-Type", "application/json");
+        headers.put("TTL", String.valueOf(PushLimits.AGE.toSeconds()));
+        headers.put("Authorization", key.authorization(address, to.contact()));
         if (hasKeys(to.target())) {
             headers.put("Content-Encoding", "aes128gcm");
         }
         Optional<EventCaller.Refusal> refusal =
                 http.post(address, headers, body(to.target(), json));
+        refusal.ifPresent(it -> refusals.add(address.getHost(), it));
         count(refusal.isEmpty() ? "sent" : "refused");
         return refusal;
     }

@@ -44,5 +44,11 @@ final class PushLimits {
      */
     static final int ACCOUNTS = 10_000;
 
+    /** Push services whose tokens and refusals a node remembers. */
+    static final int SERVICES = 10_000;
+
+    /** How long one token is sent. Apple wants a new one at most hourly. */
+    static final Duration TOKEN_USE = Duration.ofHours(6);
+
     private PushLimits() {}
 }

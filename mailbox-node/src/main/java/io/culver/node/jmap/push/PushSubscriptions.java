@@ -31,7 +31,10 @@ import java.util.function.Predicate;
  * <p>Reading an account's subscriptions erases those that have expired, and so may write. A client
  * sees only the subscriptions that were created with its credential. Thread-safe.
  */
-public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
+public final class PushSubscriptions {
+    private final PushEnvironment environment;
+    private final PushCalls calls;
+    private final PushVerifications verifications;
 
     /**
      * The row of one account. Its fields are stored.
@@ -40,6 +43,20 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
      *     limit
      */
     public record Row(List<StoredPush> subscriptions, List<Instant> created) {}
+
+    public PushSubscriptions(PushEnvironment environment, PushCalls calls) {
+        this.environment = environment;
+        this.calls = calls;
+        verifications = new PushVerifications(this);
+    }
+
+    PushEnvironment environment() {
+        return environment;
+    }
+
+    public PushCalls calls() {
+        return calls;
+    }
 
     Instant now() {
         return environment.node().clock().instant().truncatedTo(ChronoUnit.SECONDS);
@@ -168,16 +185,11 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
                 new StoredPush(
                         terms, target, login.credential(), code, contact(login), Optional.empty());
         var _ = change(login.account(), row -> addWithinLimits(row, push));
-        var _ =
-                environment
-                        .node()
-                        .threads()
-                        .calls()
-                        .submit(() -> calls.post(push, "code", verification(push)));
+        verifications.begin(login.account(), push);
         return terms;
     }
 
-    /** The address at which the operator of a push service reaches that of this server. */
+    /** For the operator of the push service, unless the settings name a contact. */
     private String contact(Identity login) {
         String domain =
                 environment.forms().domainOf(login.user()).map(String::valueOf).orElse("localhost");
@@ -195,11 +207,6 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
         }
         row.subscriptions.add(push);
         row.created.add(now());
-    }
-
-    private static String verification(StoredPush push) {
-        return "{\"@type\":\"PushVerification\",\"pushSubscriptionId\":\"%s\",\"verificationCode\":\"%s\"}"
-                .formatted(push.id(), push.code());
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.culver.node.jmap.push;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.node.api.RecordJson;
@@ -12,12 +14,12 @@ import java.security.KeyPair;
 import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,8 @@ public final class VapidKey {
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
     private final Table<Stored> table;
     private final Clock clock;
+    private final Optional<String> contact;
+    private final Cache<String, String> tokens;
     private @Nullable Stored known;
 
     /**
@@ -41,9 +45,18 @@ public final class VapidKey {
     /** RFC 8292 §2 */
     public record Claims(String aud, long exp, String sub) {}
 
-    public VapidKey(Registry registry, StoredSecrets secrets, Clock clock) {
+    /** A contact replaces those that are stored with the subscriptions. */
+    public VapidKey(
+            Registry registry, StoredSecrets secrets, Clock clock, Optional<String> contact) {
         table = new Table<>(registry, PushSections.KEY.at(), Stored.class, secrets, _ -> true);
         this.clock = clock;
+        this.contact = contact;
+        tokens =
+                Caffeine.newBuilder()
+                        .maximumSize(PushLimits.SERVICES)
+                        .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
+                        .expireAfterWrite(PushLimits.TOKEN_USE)
+                        .build();
     }
 
     private synchronized Stored stored() {
@@ -76,12 +89,21 @@ public final class VapidKey {
     }
 
     /** The header for a push to this address. RFC 8292 §3 */
-    String authorization(URI address, String contact) {
+    String authorization(URI address, String storedContact) {
         String origin = origin(address);
-        long expires = clock.instant().plus(Duration.ofHours(12)).getEpochSecond();
-        String claims = RecordJson.write(new Claims(origin, expires, contact));
+        String subject = contact.orElse(storedContact);
+        String key = publicKey();
+        return "vapid t="
+                + tokens.get(origin + " " + subject, _ -> token(origin, subject))
+                + ", k="
+                + key;
+    }
+
+    private String token(String origin, String subject) {
+        long expires = clock.instant().plus(PushLimits.TOKEN_USE.multipliedBy(2)).getEpochSecond();
+        String claims = RecordJson.write(new Claims(origin, expires, subject));
         String signed = base64("{\"typ\":\"JWT\",\"alg\":\"ES256\"}") + "." + base64(claims);
-        return "vapid t=" + signed + "." + signature(signed) + ", k=" + publicKey();
+        return signed + "." + signature(signed);
     }
 
     private static String origin(URI address) {

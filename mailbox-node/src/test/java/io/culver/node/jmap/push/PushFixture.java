@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(300)
 abstract class PushFixture {
+    static final String CONTACT = "https://jmap.example.org";
     static final String AUTH = "secretOfTheDevice1234A";
 
     final ManualClock clock = new ManualClock();
@@ -77,9 +78,10 @@ abstract class PushFixture {
                         node.node.history().trail()),
                 new PushCalls(
                         http,
-                        new VapidKey(registry, core.secrets(), clock),
+                        new VapidKey(registry, core.secrets(), clock, Optional.of(CONTACT)),
                         core.node().random(),
-                        core.node().meters()));
+                        core.node().meters(),
+                        new RefusalLog(clock)));
     }
 
     @AfterEach
