@@ -9,6 +9,7 @@ import io.culver.jmap.mail.MailCall;
 import io.culver.jmap.mail.MailMethods;
 import io.culver.jmap.user.PushMethods;
 import io.culver.jmap.user.Quotas;
+import io.culver.jmap.user.SieveScripts;
 import io.culver.jmap.user.Submissions;
 import io.culver.jmap.user.Vacations;
 import java.util.HashMap;
@@ -48,6 +49,7 @@ final class Capabilities {
                         "PushSubscription/set",
                         pushes::set));
         all.put(PushMethods.VAPID, Map.of());
+        all.put(SieveScripts.CAPABILITY, bound(SieveScripts.METHODS, request::ownCall));
         all.put(MailMethods.CAPABILITY, bound(MailMethods.METHODS, request::call));
         personal(request.login())
                 .forEach((name, methods) -> all.put(name, bound(methods, request::ownCall)));

@@ -18,6 +18,7 @@ import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.sieve.ScriptLanguage;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.io.ByteArrayOutputStream;
@@ -42,6 +43,7 @@ public final class JmapFrontend implements Site, AutoCloseable {
     private final SharedLogins logins;
     private final RequestRooms rooms = new RequestRooms();
     private final Optional<String> url;
+    private final Optional<OauthDiscovery> oauth;
     private final ApiRequest.Server server;
     private final MeterRegistry meters;
 
@@ -54,13 +56,16 @@ public final class JmapFrontend implements Site, AutoCloseable {
     public JmapFrontend(
             HttpLogins logins,
             Optional<String> url,
+            Optional<OauthDiscovery> oauth,
+            ScriptLanguage sieve,
             DataSize largestMessage,
             Clock clock,
             RandomGenerator random,
             MeterRegistry meters) {
         this.logins = new SharedLogins(logins, clock, random);
         this.url = url;
-        server = new ApiRequest.Server(largestMessage.octets(), clock, random);
+        this.oauth = oauth;
+        server = new ApiRequest.Server(largestMessage.octets(), clock, random, sieve);
         this.meters = meters;
     }
 
@@ -85,7 +90,8 @@ public final class JmapFrontend implements Site, AutoCloseable {
         try {
             return route(request);
         } catch (RequestError error) {
-            return error.toResponse();
+            Response response = error.toResponse();
+            return response.status() == 401 ? challenging(request, response) : response;
         } catch (MailException refusal) {
             return new RequestError(
                             Set.of(MailError.NO_SUCH_ACCOUNT, MailError.NO_SUCH_MESSAGE)
@@ -100,12 +106,33 @@ public final class JmapFrontend implements Site, AutoCloseable {
         }
     }
 
+    private Response challenging(Request request, Response refusal) {
+        String discovery =
+                oauth.flatMap(_ -> url(request))
+                        .flatMap(it -> OauthDiscovery.parameter(it, request.path()))
+                        .orElse("");
+        return refusal.with("WWW-Authenticate", "Bearer realm=\"JMAP\"" + discovery)
+                .with("Access-Control-Expose-Headers", "WWW-Authenticate");
+    }
+
+    /** Programs try several such addresses before they have a credential. */
+    private Response discovery(Request request) {
+        return oauth.filter(
+                        _ -> request.method().equals("GET") && OauthDiscovery.isAt(request.path()))
+                .orElseThrow(() -> new RequestError(404, "There is no such route"))
+                .metadata(requiredUrl(request), request.path());
+    }
+
     private Response route(Request request) {
         if (request.method().equals("OPTIONS")) {
             return new Response(204, List.of(), new Response.Whole(Octets.EMPTY))
                     .with("Access-Control-Allow-Headers", "Authorization, *")
                     .with("Access-Control-Allow-Methods", "GET, POST")
                     .with("Access-Control-Max-Age", "86400");
+        }
+        if (request.path().startsWith("/.well-known/")
+                && !request.path().equals("/.well-known/jmap")) {
+            return discovery(request);
         }
         SharedLogin login = logins.of(request);
         String route = request.method() + " " + request.path();
@@ -141,16 +168,21 @@ public final class JmapFrontend implements Site, AutoCloseable {
 
     private ObjectNode session(Request request, SharedLogin login) {
         return SessionResource.of(
-                login,
-                server.messageOctets(),
-                url.orElseGet(() ->
-                        (request.isSecure() ? "https://" : "http://")
-                                + request.header("host")
-                                        .filter(it -> it.matches("[\\w.:\\[\\]-]+"))
-                                        .orElseThrow(() ->
-                                                new RequestError(
-                                                        400,
-                                                        "The header Host is missing or malformed"))));
+                login, server.messageOctets(), server.sieve(), requiredUrl(request));
+    }
+
+    private Optional<String> url(Request request) {
+        String scheme = request.isSecure() ? "https://" : "http://";
+        return url.or(() ->
+                request.header("host")
+                        .filter(it -> it.matches("[\\w.:\\[\\]-]+"))
+                        .map(it -> scheme + it));
+    }
+
+    private String requiredUrl(Request request) {
+        return url(request)
+                .orElseThrow(
+                        () -> new RequestError(400, "The header Host is missing or malformed"));
     }
 
     /** RFC 8620 §3.1 */

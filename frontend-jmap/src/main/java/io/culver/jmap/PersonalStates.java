@@ -4,6 +4,7 @@ import io.culver.jmap.login.SharedLogin;
 import io.culver.jmap.user.FewObjects;
 import io.culver.jmap.user.Identities;
 import io.culver.jmap.user.Quotas;
+import io.culver.jmap.user.SieveScripts;
 import io.culver.jmap.user.Vacations;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,6 +36,9 @@ final class PersonalStates {
         if (mayHaveSettings && login.offers().hasRelay()) {
             types.put("Identity", () -> new Identities(login.own()).objects());
             types.put("VacationResponse", () -> Vacations.of(login.own().emails().user()));
+        }
+        if (mayHaveSettings) {
+            types.put("SieveScript", () -> SieveScripts.of(login.own().emails().user().scripts()));
         }
         types.keySet().removeIf(isWanted.negate());
         types.forEach((type, objects) -> {

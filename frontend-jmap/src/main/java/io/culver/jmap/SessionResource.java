@@ -6,9 +6,11 @@ import io.culver.jmap.core.JmapLimits;
 import io.culver.jmap.login.SharedLogin;
 import io.culver.jmap.mail.MailMethods;
 import io.culver.jmap.user.PushMethods;
+import io.culver.jmap.user.SieveScripts;
 import io.culver.jmap.user.Submissions;
 import io.culver.model.MailboxName;
 import io.culver.model.email.EmailLimits;
+import io.culver.model.sieve.ScriptLanguage;
 import java.util.TreeSet;
 import java.util.UUID;
 
@@ -21,7 +23,7 @@ final class SessionResource {
     /**
      * @param url of the server, without a slash at its end
      */
-    static ObjectNode of(SharedLogin login, long messageOctets, String url) {
+    static ObjectNode of(SharedLogin login, long messageOctets, ScriptLanguage sieve, String url) {
         ObjectNode session = Ijson.object();
         ObjectNode capabilities = session.putObject("capabilities");
         String own = SharedLogin.idOf(login.own());
@@ -52,6 +54,7 @@ final class SessionResource {
                                                 id.equals(own) && !it.isReadOnly())));
         session.putObject("primaryAccounts").put(MailMethods.CAPABILITY, own);
         addPersonal(session, login, own);
+        SieveScripts.offer(session, own, sieve);
         session.put("username", login.own().identity().user().value())
                 .put("apiUrl", url + "/jmap/api")
                 .put("downloadUrl", url + "/jmap/download/{accountId}/{blobId}/{name}?type={type}")

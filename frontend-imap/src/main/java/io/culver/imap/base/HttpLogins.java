@@ -19,6 +19,7 @@ import io.culver.model.login.LoginRequest;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -80,13 +81,19 @@ public final class HttpLogins {
                 "",
                 client,
                 it -> {
-                    if (config.tokenIssuer().isEmpty()
-                            || !(config.mechanisms().contains("OAUTHBEARER")
-                                    || config.mechanisms().contains("XOAUTH2"))) {
+                    if (tokenIssuer().isEmpty()) {
                         throw Claim.failure("Tokens are disabled");
                     }
                     return new LoginRequest(Credential.token(token), Optional.empty(), it);
                 });
+    }
+
+    /** Absent if no tokens are accepted. */
+    public Optional<URI> tokenIssuer() {
+        boolean isEnabled =
+                config.mechanisms().contains("OAUTHBEARER")
+                        || config.mechanisms().contains("XOAUTH2");
+        return config.tokenIssuer().filter(_ -> isEnabled);
     }
 
     /** Counts a request, and waits if the user has made too many. */

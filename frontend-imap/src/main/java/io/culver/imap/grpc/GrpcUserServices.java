@@ -8,6 +8,7 @@ import io.culver.model.email.MailEnvelope;
 import io.culver.model.email.Piecewise;
 import io.culver.model.email.PushSubscription;
 import io.culver.model.email.VacationResponse;
+import io.culver.model.sieve.UserScripts;
 import io.culver.proto.EmailChangeCodec;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
@@ -169,5 +170,10 @@ record GrpcUserServices(AccountCalls account) implements UserServices {
             throw EmailChangeCodec.decode(it.getRefusal());
         }
         return JmapUserCodec.decode(it.getTerms());
+    }
+
+    @Override
+    public UserScripts scripts() {
+        return UserScripts.of(new GrpcMetadata(account).of(Optional.empty()));
     }
 }

@@ -138,18 +138,16 @@ public final class ManageSieve implements Extension {
     }
 
     private Reply put(Named request, Scripts scripts, Responder out) {
-        Optional<String> error = error(request.script());
+        Optional<String> error = language.refusal(request.script());
         return error.isPresent()
                 ? Reply.no(error.get())
                 : scripts.change(scripts.present().put(request.name(), request.script()));
     }
 
     private Reply check(String script, Scripts scripts, Responder out) {
-        return error(script).<Reply>map(Reply::no).orElseGet(() -> Reply.ok("The script is valid"));
-    }
-
-    private Optional<String> error(String script) {
-        return script.isEmpty() ? Optional.of("The script is empty") : language.error(script);
+        return language.refusal(script)
+                .<Reply>map(Reply::no)
+                .orElseGet(() -> Reply.ok("The script is valid"));
     }
 
     private static Reply plan(Planned request, Scripts scripts, Responder out) {

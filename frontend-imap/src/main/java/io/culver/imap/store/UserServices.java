@@ -4,6 +4,7 @@ import io.culver.model.EmailId;
 import io.culver.model.email.MailEnvelope;
 import io.culver.model.email.PushSubscription;
 import io.culver.model.email.VacationResponse;
+import io.culver.model.sieve.UserScripts;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,8 @@ public interface UserServices {
 
     /** Is never retried. After OUTCOME_UNKNOWN, the mail may have left. */
     MailEnvelope submit(EmailId email, String identity, Optional<MailEnvelope> envelope);
+
+    UserScripts scripts();
 
     VacationResponse vacation();
 

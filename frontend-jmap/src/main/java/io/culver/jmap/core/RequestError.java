@@ -44,8 +44,7 @@ public final class RequestError extends RuntimeException {
                         Ijson.write(problem));
         return switch (response.status()) {
             case 401 ->
-                    response.with("WWW-Authenticate", "Basic realm=\"JMAP\", charset=\"UTF-8\"")
-                            .with("WWW-Authenticate", "Bearer realm=\"JMAP\"");
+                    response.with("WWW-Authenticate", "Basic realm=\"JMAP\", charset=\"UTF-8\"");
             case 429, 503 -> response.with("Retry-After", "5");
             default -> response;
         };

@@ -138,7 +138,9 @@ public final class SetCall {
                 Ijson.object()
                         .put("type", error.type())
                         .put("description", Ijson.clean(String.valueOf(error.getMessage())));
-        if (!error.names().isEmpty()) {
+        if (error.type().equals("alreadyExists")) {
+            error.names().forEach(it -> json.put("existingId", it));
+        } else if (!error.names().isEmpty()) {
             json.set(
                     switch (error.type()) {
                         case "blobNotFound" -> "notFound";

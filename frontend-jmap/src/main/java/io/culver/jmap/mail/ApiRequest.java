@@ -9,6 +9,7 @@ import io.culver.jmap.core.MethodError;
 import io.culver.jmap.core.RequestRooms;
 import io.culver.jmap.login.SharedLogin;
 import io.culver.jmap.message.Blobs;
+import io.culver.model.sieve.ScriptLanguage;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,7 +25,8 @@ public final class ApiRequest {
      *
      * @param messageOctets of the largest message, and of the largest upload
      */
-    public record Server(long messageOctets, Clock clock, RandomGenerator random) {}
+    public record Server(
+            long messageOctets, Clock clock, RandomGenerator random, ScriptLanguage sieve) {}
 
     private final Server server;
     private final SharedLogin login;
@@ -66,7 +68,7 @@ public final class ApiRequest {
         return subscriptions;
     }
 
-    Blobs blobs() {
+    public Blobs blobs() {
         return blobs;
     }
 

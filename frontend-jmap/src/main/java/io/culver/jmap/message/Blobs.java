@@ -13,14 +13,17 @@ import io.culver.model.MailException;
 import io.culver.model.Span;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.Piecewise;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,6 +53,17 @@ public final class Blobs {
         return "B" + email.value();
     }
 
+    public static String idOfScript(String text) {
+        return "S" + UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Optional<byte[]> script(String id) {
+        return user.scripts().texts().values().stream()
+                .filter(it -> idOfScript(it).equals(id))
+                .findAny()
+                .map(it -> it.getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Stores a blob, and returns its id. */
     public String upload(OctetWriter blob) {
         return "U" + user.upload(blob);
@@ -57,6 +71,9 @@ public final class Blobs {
 
     /** The blob can be opened any number of times. */
     public Optional<Supplier<InputStream>> find(AccountEmails account, String id) {
+        if (id.startsWith("S")) {
+            return script(id).map(it -> () -> counted(new ByteArrayInputStream(it)));
+        }
         Matcher name = ID.matcher(id);
         if (!name.matches()) {
             return Optional.empty();

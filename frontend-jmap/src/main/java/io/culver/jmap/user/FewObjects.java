@@ -7,10 +7,12 @@ import io.culver.jmap.core.MethodError;
 import io.culver.jmap.core.SetCall;
 import io.culver.jmap.mail.FilterTree;
 import io.culver.jmap.mail.MailCall;
+import io.culver.mime.UnicodeCasemap;
 import io.culver.model.email.EmailFilter;
 import io.culver.model.email.EmailLimits;
 import io.culver.model.email.HashedState;
 import io.culver.model.email.SetError;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +100,9 @@ public record FewObjects(List<ObjectNode> all, HashedState hashed) {
             }
             Comparator<JsonNode> next =
                     Comparator.<JsonNode>comparingLong(object -> object.path(property).longValue())
-                            .thenComparing(object -> object.path(property).asText());
+                            .thenComparing(
+                                    object -> UnicodeCasemap.key(object.path(property).asText()),
+                                    Arrays::compareUnsigned);
             order = order.thenComparing(MailCall.isReverse(it) ? next.reversed() : next);
         }
         List<ObjectNode> selected =

@@ -2,6 +2,7 @@ package io.culver.model.email;
 
 import io.culver.model.Quota;
 import io.culver.model.QuotaResource;
+import io.culver.model.sieve.UserScripts;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
@@ -49,6 +50,16 @@ public record HashedState(Map<String, String> hashes) {
                                     it.name().toLowerCase(Locale.ROOT),
                                     hash(quota.usage().getOrDefault(it, 0L) + " " + limit)));
         }
+        return new HashedState(hashes);
+    }
+
+    public static HashedState of(UserScripts scripts) {
+        Map<String, String> hashes = new HashMap<>();
+        scripts.ids()
+                .forEach((name, id) -> {
+                    boolean isActive = scripts.active().equals(Optional.of(name));
+                    hashes.put(id, hash(isActive + " " + name + "\n" + scripts.text(name)));
+                });
         return new HashedState(hashes);
     }
 

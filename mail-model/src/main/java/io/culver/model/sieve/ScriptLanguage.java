@@ -28,4 +28,9 @@ public interface ScriptLanguage {
 
     /** The names of the server's scripts that a script without errors includes if they exist. */
     List<String> optionalGlobalScripts(String script);
+
+    /** Why a client may not store a script; empty if it may. RFC 5804 §2.6, RFC 9661 §2.2 */
+    default Optional<String> refusal(String script) {
+        return script.isEmpty() ? Optional.of("The script is empty") : error(script);
+    }
 }

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -19,8 +20,15 @@ import java.util.UUID;
  * active one. Methods for changes return the annotations to set. Immutable.
  *
  * @param active the script that filters arriving mail; empty if there is none
+ * @param keptIds the ids that do not follow from the names, as scripts were renamed
  */
-public record UserScripts(NavigableMap<ScriptName, String> texts, Optional<ScriptName> active) {
+public record UserScripts(
+        NavigableMap<ScriptName, String> texts,
+        Optional<ScriptName> active,
+        Map<ScriptName, String> keptIds) {
+    /** The script of the absence note, which is JMAP's vacation response. */
+    public static final ScriptName ABSENCE = new ScriptName("culver-absence");
+
     /** Scripts of an account, which share the room for annotations with mail programs. */
     public static final int MAX = 32;
 
@@ -30,9 +38,15 @@ public record UserScripts(NavigableMap<ScriptName, String> texts, Optional<Scrip
     private static final String TOP = "/private/vendor/culver/sieve/";
     private static final String SCRIPTS = TOP + "scripts/";
     private static final AnnotationName ACTIVE = new AnnotationName(TOP + "active");
+    private static final AnnotationName IDS = new AnnotationName(TOP + "ids");
 
     public UserScripts {
         texts = Collections.unmodifiableNavigableMap(new TreeMap<>(texts));
+        keptIds = Map.copyOf(keptIds);
+    }
+
+    public UserScripts(NavigableMap<ScriptName, String> texts, Optional<ScriptName> active) {
+        this(texts, active, Map.of());
     }
 
     /** Reads the scripts from the annotations of an account. Ignores what is malformed. */
@@ -50,7 +64,23 @@ public record UserScripts(NavigableMap<ScriptName, String> texts, Optional<Scrip
                 texts,
                 Optional.ofNullable(annotations.get(ACTIVE))
                         .flatMap(value -> name(text(value)))
-                        .filter(texts::containsKey));
+                        .filter(texts::containsKey),
+                ScriptIds.parse(text(annotations.getOrDefault(IDS, Octets.EMPTY)), texts.keySet()));
+    }
+
+    /** The id of each script, which a rename keeps. RFC 9661 §2.1 */
+    public Map<ScriptName, String> ids() {
+        return ScriptIds.complete(keptIds, texts.keySet());
+    }
+
+    /** The change that stores these ids, if one is needed. */
+    private Map<AnnotationName, Optional<Octets>> keep(Map<ScriptName, String> ids) {
+        Map<AnnotationName, Optional<Octets>> changes = new HashMap<>();
+        String lines = ScriptIds.format(ids);
+        if (!lines.equals(ScriptIds.format(keptIds))) {
+            changes.put(IDS, lines.isEmpty() ? Optional.empty() : value(lines));
+        }
+        return changes;
     }
 
     /** Whether one of the scripts may be active. Faster than {@link #of}. */
@@ -86,12 +116,17 @@ public record UserScripts(NavigableMap<ScriptName, String> texts, Optional<Scrip
      * {@code TOO_BIG}, or {@code LIMIT} if there are too many.
      */
     public void requireRoom(ScriptName name, long octets) {
+        requireSize(octets);
+        if (!texts.containsKey(name) && texts.size() >= MAX) {
+            throw new MailException(MailError.LIMIT, "An account can have " + MAX + " scripts");
+        }
+    }
+
+    /** Fails with {@code TOO_BIG}. */
+    public static void requireSize(long octets) {
         if (octets > OCTETS_MAX) {
             throw new MailException(
                     MailError.TOO_BIG, "A script can have " + OCTETS_MAX + " octets");
-        }
-        if (!texts.containsKey(name) && texts.size() >= MAX) {
-            throw new MailException(MailError.LIMIT, "An account can have " + MAX + " scripts");
         }
     }
 
@@ -124,7 +159,11 @@ public record UserScripts(NavigableMap<ScriptName, String> texts, Optional<Scrip
         if (active.equals(Optional.of(name))) {
             throw new MailException(MailError.CANNOT, "The script is active");
         }
-        return Map.of(annotation(name), Optional.empty());
+        Map<ScriptName, String> ids = ids();
+        ids.remove(name);
+        Map<AnnotationName, Optional<Octets>> changes = keep(ids);
+        changes.put(annotation(name), Optional.empty());
+        return changes;
     }
 
     /**
@@ -132,11 +171,18 @@ public record UserScripts(NavigableMap<ScriptName, String> texts, Optional<Scrip
      * ALREADY_EXISTS}.
      */
     public Map<AnnotationName, Optional<Octets>> rename(ScriptName from, ScriptName to) {
-        String text = text(from);
+        return rename(from, to, text(from));
+    }
+
+    /** Renames an existing script, and replaces its text with one that has room. */
+    public Map<AnnotationName, Optional<Octets>> rename(
+            ScriptName from, ScriptName to, String text) {
         if (texts.containsKey(to)) {
             throw new MailException(MailError.ALREADY_EXISTS, "There is a script of this name");
         }
-        Map<AnnotationName, Optional<Octets>> changes = new HashMap<>();
+        Map<ScriptName, String> ids = ids();
+        ids.put(to, Objects.requireNonNull(ids.remove(from)));
+        Map<AnnotationName, Optional<Octets>> changes = keep(ids);
         changes.put(annotation(from), Optional.empty());
         changes.put(annotation(to), value(to + "\n" + text));
         if (active.equals(Optional.of(from))) {

@@ -1,6 +1,7 @@
 package io.culver.model.sieve;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.model.AnnotationName;
@@ -121,5 +122,21 @@ class UserScriptsTest {
                 UserScripts.OCTETS_MAX + 4 * ScriptName.MAX_LENGTH + 1,
                 annotations.values().iterator().next().size());
         assertThrows(IllegalArgumentException.class, () -> new ScriptName(longest + "a"));
+    }
+
+    @Test
+    void aScriptKeepsItsIdWhileOthersTakeAndLeaveItsNames() {
+        set(scripts().put(WORK, "keep;"));
+        String first = scripts().ids().get(WORK);
+        set(scripts().rename(WORK, AWAY));
+        set(scripts().put(WORK, "stop;"));
+        String second = scripts().ids().get(WORK);
+        assertEquals(first, scripts().ids().get(AWAY));
+        assertNotEquals(first, second);
+
+        set(scripts().delete(AWAY));
+        assertEquals(second, scripts().ids().get(WORK));
+        set(scripts().delete(WORK));
+        assertEquals(Map.of(), annotations);
     }
 }

@@ -22,7 +22,7 @@ import java.util.TreeSet;
  */
 final class SimpleFilters {
     static final ScriptName RULES = new ScriptName("culver-rules");
-    static final ScriptName ABSENCE = new ScriptName("culver-absence");
+    static final ScriptName ABSENCE = UserScripts.ABSENCE;
 
     private final UserScripts scripts;
 

@@ -3,16 +3,21 @@ package io.culver.standalone.server;
 import io.culver.http.netty.HttpPort;
 import io.culver.http.web.HttpLimits;
 import io.culver.imap.ImapFrontend;
+import io.culver.imap.base.HttpLogins;
 import io.culver.jmap.JmapFrontend;
+import io.culver.jmap.OauthDiscovery;
 import io.culver.model.BindFailure;
 import io.culver.model.DataSize;
 import io.culver.model.HeapShare;
+import io.culver.sieve.SieveLanguage;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.JmapSettings;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.netty.SharedTls;
 import io.micronaut.http.server.exceptions.ServerStartupException;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
 
 /** Serves JMAP beside IMAP, from {@code culver.jmap}. */
 final class JmapPort {
@@ -46,12 +51,18 @@ final class JmapPort {
                                 jmap.checkedConnections(),
                                 HeapShare.OF_THIS_PROCESS.entries(50, CONNECTION_OCTETS)),
                         jmap.checkedConnectionsPerAddress());
+        HttpLogins logins = imap.httpLogins();
+        List<String> scopes = Identities.words(settings.oidc().scope());
+        Optional<OauthDiscovery> oauth =
+                logins.tokenIssuer().map(it -> new OauthDiscovery(it, scopes));
         JmapFrontend site =
                 process.closers()
                         .add(
                                 new JmapFrontend(
-                                        imap.httpLogins(),
+                                        logins,
                                         jmap.checkedUrl(),
+                                        oauth,
+                                        new SieveLanguage(settings.filters().limits()),
                                         largestMessage,
                                         process.clock(),
                                         process.random(),

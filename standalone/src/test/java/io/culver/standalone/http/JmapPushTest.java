@@ -412,4 +412,20 @@ class JmapPushTest extends JmapFixture {
         JsonNode code = service.decrypt(service.pushes.take()).required("verificationCode");
         assertEquals("", ada.update(TYPE, id, "verificationCode: " + code));
     }
+
+    @Test
+    void pushesAndStreamsTheStateOfScripts() throws Exception {
+        subscribe(ada, at("/") + ", types: ['SieveScript']");
+        assertStreamed(
+                ada,
+                "SieveScript",
+                "absence set",
+                "account",
+                ada.name(),
+                "state",
+                "on",
+                "text",
+                "Away");
+        assertPushed(ada, "SieveScript");
+    }
 }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 record JmapUser(ServedApi api, String name, String account, String password) {
     static final String USING =
-            "using: ['urn:ietf:params:jmap:core', 'urn:ietf:params:jmap:mail'"
+            "using: ['urn:ietf:params:jmap:core', 'urn:ietf:params:jmap:mail', 'urn:ietf:params:jmap:sieve'"
                     + ", 'urn:ietf:params:jmap:submission', 'urn:ietf:params:jmap:vacationresponse', 'urn:ietf:params:jmap:quota']";
 
     JmapUser(ServedApi api, String name, String account) {

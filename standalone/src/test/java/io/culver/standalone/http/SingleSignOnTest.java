@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jose.JOSEException;
 import io.culver.model.LoginName;
 import io.culver.node.access.MakeLoginLink;
@@ -18,6 +19,9 @@ import io.culver.standalone.http.ScriptedProvider.Reply;
 import io.culver.standalone.http.ServedApi.Answer;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +59,7 @@ class SingleSignOnTest {
     @BeforeAll
     void start(@TempDir Path data) throws IOException, JOSEException {
         provider = new ScriptedProvider();
-        api = serve(data, Map.of());
+        api = serve(data, Map.of("culver.jmap.enabled", true, "culver.jmap.port", 0));
         root = api.administrator("root", false, false);
         add(ADA, "*");
         logged.start();
@@ -398,5 +402,21 @@ class SingleSignOnTest {
         assertLogged("log-in-by-link", "user.target.name=\"" + ADA);
         assertEquals(200, signOn().status());
         assertLogged("log-in-by-single-sign-on", "user.target.name=\"" + ADA);
+    }
+
+    /** RFC 9728 §3.3, §5.1 */
+    @Test
+    void theChallengeOfJmapLeadsToTheIssuer() {
+        URI session = new JmapUser(api, ADA, "").request("/.well-known/jmap").build().uri();
+        URI named = session.resolve("oauth-protected-resource/.well-known/jmap");
+        var refusal =
+                api.send(HttpRequest.newBuilder(session), HttpResponse.BodyHandlers.discarding());
+        assertEquals(
+                "Bearer realm=\"JMAP\", resource_metadata=\"" + named + "\"",
+                refusal.headers().allValues("WWW-Authenticate").getLast());
+        JsonNode metadata = api.send(HttpRequest.newBuilder(named)).ok();
+        assertEquals(session.toString(), metadata.path("resource").asText());
+        assertEquals(provider.issuer(), metadata.at("/authorization_servers/0").asText());
+        assertEquals(404, api.send(HttpRequest.newBuilder(session.resolve("webfinger"))).status());
     }
 }

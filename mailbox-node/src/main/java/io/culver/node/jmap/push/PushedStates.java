@@ -25,6 +25,7 @@ import java.util.function.UnaryOperator;
 public record PushedStates(AccountOwners owners, SendingRights rights, VacationNotes vacations) {
     static final String IDENTITY = "Identity";
     private static final String VACATION = "VacationResponse";
+    private static final String SCRIPT = "SieveScript";
     private static final String QUOTA = "Quota";
 
     /** Stands for Quota if the account has one, which a commit must not wait to learn. */
@@ -54,6 +55,7 @@ public record PushedStates(AccountOwners owners, SendingRights rights, VacationN
             }
             if (it.values().keySet().stream().anyMatch(UserScripts::areStoredIn)) {
                 types.add(VACATION);
+                types.add(SCRIPT);
             }
         }
         return types;
@@ -79,6 +81,7 @@ public record PushedStates(AccountOwners owners, SendingRights rights, VacationN
                 switch (type) {
                     case QUOTA -> HashedState.of(owner.quota()).toString();
                     case VACATION -> HashedState.of(vacations.read(account)).toString();
+                    case SCRIPT -> scripts(owner, subscriptions).orElse(ofMail);
                     case IDENTITY ->
                             identities(owner, subscriptions)
                                     .filter(it -> it.length() <= PushLimits.STATE)
@@ -101,6 +104,13 @@ public record PushedStates(AccountOwners owners, SendingRights rights, VacationN
                                 owner.currentOutline().annotations().values(),
                                 PushedStates::addressIn))
                 .map(it -> HashedState.of(it.values()).toString());
+    }
+
+    /** Absent if it might not fit into one push with the state of the identities. */
+    private Optional<String> scripts(AccountOwner owner, List<StoredPush> subscriptions) {
+        var scripts = UserScripts.of(owner.currentOutline().annotations().values());
+        int room = PushLimits.STATE - identities(owner, subscriptions).orElse("").length();
+        return Optional.of(HashedState.of(scripts).toString()).filter(it -> it.length() <= room);
     }
 
     private static String addressIn(Octets identity) {
