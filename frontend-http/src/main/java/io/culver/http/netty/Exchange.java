@@ -6,9 +6,12 @@ import io.culver.http.web.Response;
 import io.culver.http.web.Site;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.micronaut.core.io.buffer.ByteArrayBufferFactory;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MutableHttpResponse;
+import io.micronaut.http.body.ByteBodyFactory;
+import io.micronaut.http.body.stream.InputStreamByteBody;
 import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.netty.channel.Channel;
 import java.io.IOException;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.apache.commons.io.input.ProxyInputStream;
 
 /** One request and its response, between Micronaut and a {@link Site}. */
@@ -115,8 +119,19 @@ final class Exchange {
         return switch (response.body()) {
             case Response.Whole(var octets) ->
                     octets.size() == 0 ? head : head.body(octets.toArray());
-            case Response.Streamed streamed -> head.body(new ResponsePipe(streamed, channel));
+            case Response.Streamed streamed -> stream(head, new ResponsePipe(streamed, channel));
         };
+    }
+
+    /** Micronaut drops the header Content-Length of a plain stream. */
+    private static HttpResponse<?> stream(MutableHttpResponse<Object> head, InputStream octets) {
+        OptionalLong length = head.getHeaders().contentLength();
+        if (length.isEmpty()) {
+            return head.body(octets);
+        }
+        var bodies = ByteBodyFactory.createDefault(ByteArrayBufferFactory.INSTANCE);
+        return head.body(
+                InputStreamByteBody.create(octets, length, Thread::startVirtualThread, bodies));
     }
 
     /** While it is read, the time is the client's. */
