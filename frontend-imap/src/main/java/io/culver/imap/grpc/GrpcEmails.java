@@ -183,22 +183,25 @@ final class GrpcEmails implements AccountEmails {
 
     @Override
     public void emails(List<EmailId> ids, Consumer<EmailRow> each) {
-        get(ids.stream().map(this::stored).toList(), false, each);
+        get(ids.stream().map(this::stored).toList(), GetEmailsRequest.newBuilder(), each);
+    }
+
+    @Override
+    public void toAttach(EmailId id, Consumer<EmailRow> found) {
+        get(List.of(stored(id)), GetEmailsRequest.newBuilder().setAttaching(true), found);
     }
 
     @Override
     public void threads(List<ThreadId> ids, Consumer<EmailRow> each) {
-        get(ids.stream().map(ThreadId::value).toList(), true, each);
+        get(
+                ids.stream().map(ThreadId::value).toList(),
+                GetEmailsRequest.newBuilder().setThreads(true),
+                each);
     }
 
-    private void get(List<Long> ids, boolean areThreads, Consumer<EmailRow> each) {
-        var request =
-                GetEmailsRequest.newBuilder()
-                        .setAccountId(account.id())
-                        .setAt(at())
-                        .addAllIds(ids)
-                        .setThreads(areThreads)
-                        .build();
+    private void get(List<Long> ids, GetEmailsRequest.Builder kind, Consumer<EmailRow> each) {
+        var request = kind.setAccountId(account.id()).setAt(at()).addAllIds(ids).build();
+
         if (ids.isEmpty()) {
             return;
         }

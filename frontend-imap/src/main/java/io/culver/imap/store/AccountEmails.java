@@ -52,6 +52,12 @@ public interface AccountEmails {
     /** Passes on those that exist. */
     void emails(List<EmailId> ids, Consumer<EmailRow> each);
 
+    /**
+     * Passes on an email of which a part is to be attached. Its owner also gets a destroyed one, if
+     * they have recently attached a part of it.
+     */
+    void toAttach(EmailId id, Consumer<EmailRow> found);
+
     /** Passes on all emails of these threads. */
     void threads(List<ThreadId> ids, Consumer<EmailRow> each);
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.domain.IdSet;
+import io.culver.mailbox.email.AttachedEmails;
 import io.culver.mailbox.email.EmailView;
 import io.culver.mailbox.email.EmailViews;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -49,6 +50,7 @@ public final class EmailsGrpcService extends EmailsGrpc.EmailsImplBase {
     private final EmailChangeCalls changes;
     private final QueryEmails queries;
     private final Streaming streaming;
+    private final AttachedEmails attached = new AttachedEmails();
 
     public EmailsGrpcService(
             AccountOwners owners,
@@ -112,8 +114,15 @@ public final class EmailsGrpcService extends EmailsGrpc.EmailsImplBase {
         }
         EmailView view = view(request.getAccountId(), request.getAt());
         IdSet ids = IdSet.of(request.getIdsList().stream().mapToLong(it -> it));
-        List<EmailRow> emails =
+        List<EmailRow> existing =
                 view.emails(it -> request.getThreads() ? it.withThreads(ids) : it.withEmails(ids));
+        List<EmailRow> emails =
+                request.getAttaching()
+                        ? attached.attach(
+                                view.use(),
+                                request.getIdsList().stream().map(NumberCodec::emailId).toList(),
+                                existing)
+                        : existing;
         GetEmailsResponse none =
                 GetEmailsResponse.newBuilder().setState(view.state().toString()).build();
         streaming.answer(
