@@ -6,7 +6,9 @@ import io.culver.imap.store.Account;
 import io.culver.jmap.core.RequestError;
 import io.culver.jmap.core.RequestRooms;
 import io.culver.jmap.login.SharedLogin;
+import io.culver.jmap.message.BlobOctets;
 import io.culver.jmap.message.Blobs;
+import io.culver.model.Span;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -14,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -40,15 +43,50 @@ final class BlobDownload {
             throw new RequestError(400, "type must be a media type");
         }
         String name = URLDecoder.decode(path.group(3).replace("+", "%2B"), StandardCharsets.UTF_8);
-        InputStream octets =
+        BlobOctets blob =
                 new Blobs(login.own().emails().user(), Long.MAX_VALUE)
-                        .find(account.emails(), path.group(2))
-                        .orElseThrow(BlobDownload::notFound)
-                        .get();
-        return Response.streamed(
-                        type, out -> send(octets, out, login), rooms.beginStream(login.own().id()))
-                .asFile(name)
-                .with("Cache-Control", "private, immutable, max-age=31536000");
+                        .toDownload(account.emails(), path.group(2))
+                        .orElseThrow(BlobDownload::notFound);
+        long size = measure(blob, rooms.beginStream(login.own().id()));
+        String tag = "\"" + path.group(2) + "\"";
+        Optional<Span> range =
+                request.header("range")
+                        .filter(_ -> request.header("if-range").orElse(tag).equals(tag))
+                        .flatMap(it -> ByteRange.parse(it, size));
+        if (range.isPresent() && range.get().length() == 0) {
+            return new RequestError(416, "The range is beyond the end of the blob")
+                    .toResponse()
+                    .with("Content-Range", "bytes */" + size);
+        }
+        Span sent = range.orElseGet(() -> new Span(0, size));
+        var body =
+                new Response.Streamed(
+                        out -> send(blob.open(sent), out, login),
+                        rooms.beginStream(login.own().id()));
+        Response response =
+                new Response(range.isPresent() ? 206 : 200, List.of(), body)
+                        .with("Content-Type", type)
+                        .with("Content-Length", String.valueOf(sent.length()))
+                        // Compression would remove the length, and ranges would no longer fit.
+                        .with("Content-Encoding", "identity")
+                        .with("Accept-Ranges", "bytes")
+                        .with("ETag", tag)
+                        .asFile(name)
+                        .with("Cache-Control", "private, immutable, max-age=31536000");
+        return range.isEmpty()
+                ? response
+                : response.with(
+                        "Content-Range",
+                        "bytes %s-%s/%s".formatted(sent.offset(), sent.end() - 1, size));
+    }
+
+    /** Counts as one of the user's streams, as it may read the whole blob. */
+    private static long measure(BlobOctets blob, Runnable endOfStream) {
+        try {
+            return blob.size();
+        } finally {
+            endOfStream.run();
+        }
     }
 
     private static void send(InputStream octets, OutputStream out, SharedLogin login) {

@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
 final class Capabilities {
     private Capabilities() {}
 
-    /** Those of the user's own account only. Without a relay, nothing can be sent. */
+    /**
+     * Those of the user's own account only. Submission is offered even without a relay, as some
+     * programs name it in each request.
+     */
     static Map<String, Map<String, Function<MailCall, JsonNode>>> personal(SharedLogin login) {
         return login.offers().hasRelay()
                 ? Map.of(
@@ -31,7 +34,11 @@ final class Capabilities {
                         Submissions.METHODS,
                         Vacations.CAPABILITY,
                         Vacations.METHODS)
-                : Map.of(Quotas.CAPABILITY, Quotas.METHODS);
+                : Map.of(
+                        Quotas.CAPABILITY,
+                        Quotas.METHODS,
+                        Submissions.CAPABILITY,
+                        Submissions.METHODS);
     }
 
     static Map<String, Map<String, Function<Given, JsonNode>>> of(ApiRequest request) {

@@ -81,7 +81,9 @@ public final class JmapFrontend implements Site, AutoCloseable {
                         "status",
                         String.valueOf(response.status())));
         return response.with("Access-Control-Allow-Origin", "*")
-                .with("Access-Control-Expose-Headers", "Retry-After, Content-Disposition")
+                .with(
+                        "Access-Control-Expose-Headers",
+                        "Retry-After, Content-Disposition, Content-Range, Accept-Ranges, ETag")
                 .with("X-Content-Type-Options", "nosniff")
                 .with("Content-Security-Policy", "sandbox; default-src 'none'");
     }

@@ -33,8 +33,10 @@ final class PersonalStates {
         if (mayHaveSettings || !NONE.equals(sent.get("Quota"))) {
             types.put("Quota", () -> Quotas.of(login.own()));
         }
-        if (mayHaveSettings && login.offers().hasRelay()) {
+        if (mayHaveSettings) {
             types.put("Identity", () -> new Identities(login.own()).objects());
+        }
+        if (mayHaveSettings && login.offers().hasRelay()) {
             types.put("VacationResponse", () -> Vacations.of(login.own().emails().user()));
         }
         if (mayHaveSettings) {

@@ -45,14 +45,16 @@ final class SessionResource {
                         accounts.putObject(id)
                                 .put("name", it.ownerOf(MailboxName.INBOX))
                                 .put("isPersonal", id.equals(own))
-                                .put("isReadOnly", it.isReadOnly())
+                                .put("isReadOnly", login.isReadOnly(id))
                                 .putObject("accountCapabilities")
                                 .set(
                                         MailMethods.CAPABILITY,
                                         MailMethods.capability(
                                                 messageOctets,
                                                 id.equals(own) && !it.isReadOnly())));
-        session.putObject("primaryAccounts").put(MailMethods.CAPABILITY, own);
+        // Deviates from RFC 8620 §2: mujmap needs the core in both places.
+        accounts.forEach(it -> it.withObjectProperty("accountCapabilities").putObject(CORE));
+        session.putObject("primaryAccounts").put(MailMethods.CAPABILITY, own).put(CORE, own);
         addPersonal(session, login, own);
         SieveScripts.offer(session, own, sieve);
         session.put("username", login.own().identity().user().value())

@@ -70,7 +70,10 @@ final class NewBody {
     }
 
     private void checkValue(Given value) {
-        value.allow("value isEncodingProblem isTruncated");
+        // Deviates from RFC 8621 §4.1.4: Twake Mail adds two fields, which are passed over.
+        value.allow(
+                "value isEncodingProblem isTruncated"
+                        + " header:Accept-Language:asText header:Content-Language:asText");
         Stream.of("isEncodingProblem", "isTruncated")
                 .filter(value::has)
                 .forEach(it ->

@@ -8,10 +8,14 @@ import io.culver.imap.store.UserServices;
 import io.culver.jmap.core.JmapLimits;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Right;
+import io.culver.model.Rights;
+import io.culver.model.email.EmailMailbox;
 import io.culver.model.email.ObjectIds;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +34,10 @@ public final class SharedLogin {
     private volatile Instant used;
     private Map<String, Account> accounts = Map.of();
     private UserServices.Offers offers = new UserServices.Offers(false, Optional.empty(), "");
+
+    /** The shared accounts in which the user may change nothing. */
+    private final Set<String> onlyReadable = new HashSet<>();
+
     private Instant listed = Instant.MIN;
 
     SharedLogin(HttpLogins.Admitted admitted, String name, Clock clock) {
@@ -70,19 +78,37 @@ public final class SharedLogin {
         Map<String, Account> all = new LinkedHashMap<>();
         all.put(idOf(own()), own());
         own().others().stream()
-                .filter(SharedLogin::isReadable)
+                .filter(this::readRights)
                 .sorted(Comparator.comparing(SharedLogin::idOf))
                 .forEach(it -> all.putIfAbsent(idOf(it), it));
         offers = own().emails().user().offers();
         accounts = all;
+        onlyReadable.retainAll(all.keySet());
         listed = clock.instant();
         listeners.forEach(Runnable::run);
     }
 
-    /** An account that is only away stays, or clients would drop what they have of it. */
-    private static boolean isReadable(Account other) {
+    /** Whether the user can change nothing in one of the {@link #accounts}. RFC 8620 §2 */
+    public synchronized boolean isReadOnly(String account) {
+        return own().isReadOnly() || onlyReadable.contains(account);
+    }
+
+    private static boolean allowsChange(EmailMailbox mailbox) {
+        Rights rights = mailbox.listed().rights();
+        return rights.canWrite() || rights.containsAny(Rights.of(Right.CREATE, Right.DELETE));
+    }
+
+    /**
+     * Returns whether the user may read anything. An account that is only away stays, or clients
+     * would drop what they have of it.
+     */
+    private boolean readRights(Account other) {
         try {
-            var _ = other.emails().state();
+            if (other.emails().mailboxes(false).stream().anyMatch(SharedLogin::allowsChange)) {
+                onlyReadable.remove(idOf(other));
+            } else {
+                onlyReadable.add(idOf(other));
+            }
             return true;
         } catch (MailException refusal) {
             return refusal.error() != MailError.NO_SUCH_ACCOUNT;

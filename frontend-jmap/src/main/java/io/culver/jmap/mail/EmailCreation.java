@@ -45,7 +45,7 @@ record EmailCreation(MailCall call, EmailChanges changes) {
         return add(
                 place,
                 new Composer(
-                                it -> request.blobs().find(call.account(), it),
+                                it -> request.blobs().toAttach(call.account(), it),
                                 request.now(),
                                 request.server().random())
                         .compose(email, wrong));

@@ -15,6 +15,7 @@ import io.culver.model.email.ObjectIds;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -193,15 +194,22 @@ final class EmailQueries {
         }
         return new EmailFilter.Group(
                 EmailFilter.Operator.AND,
-                TERM.matcher(text)
-                        .results()
-                        .map(it ->
-                                it.group(1) == null && it.group(2) == null
-                                        ? it.group()
-                                        : it.group(it.group(1) == null ? 2 : 1)
-                                                .replaceAll("\\\\(['\"\\\\])", "$1"))
+                searched(text).stream()
                         .map(place)
                         .<EmailFilter>map(EmailFilter.Text::new)
                         .toList());
+    }
+
+    /** The words and phrases of a text. */
+    static List<String> searched(String text) {
+        return TERM.matcher(text).results().map(EmailQueries::term).toList();
+    }
+
+    private static String term(MatchResult match) {
+        String phrase = match.group(match.group(1) == null ? 2 : 1);
+        // Bulwark ends a word with a star to find longer ones, which each search does anyway.
+        return phrase == null
+                ? match.group().replaceFirst("(?<=[^*])\\*\\z", "")
+                : phrase.replaceAll("\\\\(['\"\\\\])", "$1");
     }
 }

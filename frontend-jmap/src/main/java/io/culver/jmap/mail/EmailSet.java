@@ -1,6 +1,7 @@
 package io.culver.jmap.mail;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.culver.imap.store.EmailChanges;
@@ -40,6 +41,8 @@ final class EmailSet {
     /** By their JSON, as clients often send the same patch for many emails. */
     private final Map<JsonNode, EmailPatch> parsed = new HashMap<>();
 
+    private boolean lacksBlob;
+
     private EmailSet(MailCall call) {
         call.allowChange(SetCall.ARGUMENTS);
         this.call = call;
@@ -52,7 +55,7 @@ final class EmailSet {
     }
 
     private JsonNode answer() {
-        results.createEach(new EmailCreation(call, changes)::create);
+        results.createEach(this::create);
         Set<String> destroys = new LinkedHashSet<>(results.destroys());
         results.updates().forEach((id, patch) -> planUpdate(id, patch, destroys));
         destroys.forEach(this::planDestruction);
@@ -61,6 +64,15 @@ final class EmailSet {
                 patches.isEmpty() && changes.hasBegun() ? Map.of() : changes.set(patches);
         report(refused);
         return call.changed(changes.oldState(), call.state(), results);
+    }
+
+    private ObjectNode create(Given email) {
+        try {
+            return new EmailCreation(call, changes).create(email);
+        } catch (SetError refusal) {
+            lacksBlob |= refusal.type().equals("blobNotFound");
+            throw refusal;
+        }
     }
 
     private void planUpdate(String id, Given patch, Set<String> destroys) {
@@ -81,7 +93,13 @@ final class EmailSet {
 
     private void planDestruction(String id) {
         Optional<EmailId> email = ObjectIds.email(id);
-        if (email.isPresent()) {
+        if (lacksBlob) {
+            // Deviates from RFC 8620 §5.3: a program that replaces a draft would be left with none.
+            results.refuse(
+                    SetCall.NOT_DESTROYED,
+                    id,
+                    SetError.forbidden("A new email of the same call lacks a blob"));
+        } else if (email.isPresent()) {
             patches.add(EmailPatch.destroying(email.get()));
         } else {
             results.refuse(SetCall.NOT_DESTROYED, id, SetError.notFound());
@@ -143,7 +161,8 @@ final class EmailSet {
                 throw PatchObject.invalid(value.name() + " is not inside an object");
             }
             var key = new Given(value.name(), TextNode.valueOf(path.getLast()));
-            if (value.json().isNull()) {
+            // Deviates from RFC 8621 §4.1.1: Bulwark removes a member with false.
+            if (value.json().isNull() || value.json().equals(BooleanNode.FALSE)) {
                 new WrongProperties()
                         .read(key, member)
                         .ifPresent(change.removed()::add); // what cannot exist is absent already

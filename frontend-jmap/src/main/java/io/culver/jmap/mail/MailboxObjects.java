@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Ijson;
 import io.culver.model.ListedMailbox;
+import io.culver.model.MailboxId;
 import io.culver.model.Right;
 import io.culver.model.Rights;
 import io.culver.model.email.EmailMailbox;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Mailboxes as JSON, and {@code Mailbox/get}. RFC 8621 §2 */
@@ -50,9 +53,11 @@ final class MailboxObjects {
 
     static JsonNode get(MailCall call) {
         call.arguments().allow(MailCall.GET);
+        // Deviates from RFC 8620 §5.1: Twake Mail requests namespace and rights, which no mailbox
+        // has.
         Set<String> wanted =
                 call.properties(
-                        "id name parentId role sortOrder myRights isSubscribed "
+                        "id name parentId role sortOrder myRights isSubscribed namespace rights "
                                 + String.join(" ", COUNTS));
         return call.got(
                         call.ids().equals(Optional.of(List.<String>of()))
@@ -65,10 +70,31 @@ final class MailboxObjects {
     /** By ascending id. Of several mailboxes with one special use, the oldest has the role. */
     static List<ObjectNode> all(MailCall call, boolean withCounts) {
         Set<String> roles = new HashSet<>();
-        return call.account().mailboxes(withCounts).stream()
+        List<EmailMailbox> mailboxes = call.account().mailboxes(withCounts);
+        Predicate<EmailMailbox> mayCreateBeside = mayCreateBeside(mailboxes, call);
+        return mailboxes.stream()
                 .sorted(Comparator.comparingLong(it -> it.id().value()))
-                .map(it -> call.room().take(of(it, role(it.listed()).filter(roles::add), call)))
+                .map(it ->
+                        of(
+                                it,
+                                role(it.listed()).filter(roles::add),
+                                mayCreateBeside.test(it),
+                                call))
+                .map(call.room()::take)
                 .toList();
+    }
+
+    /** A rename needs this, too. Only the owner creates mailboxes at the top. RFC 4314 §4 */
+    private static Predicate<EmailMailbox> mayCreateBeside(List<EmailMailbox> all, MailCall call) {
+        if (call.account().prefix().isEmpty()) {
+            return _ -> true;
+        }
+        Set<MailboxId> parents =
+                all.stream()
+                        .filter(it -> it.listed().rights().contains(Right.CREATE))
+                        .map(EmailMailbox::id)
+                        .collect(Collectors.toSet());
+        return it -> it.parent().filter(parents::contains).isPresent();
     }
 
     private static Optional<String> role(ListedMailbox it) {
@@ -78,7 +104,8 @@ final class MailboxObjects {
     }
 
     /** A mailbox whose parent is hidden has its whole path as its name, so that siblings differ. */
-    private static ObjectNode of(EmailMailbox it, Optional<String> role, MailCall call) {
+    private static ObjectNode of(
+            EmailMailbox it, Optional<String> role, boolean mayCreateBeside, MailCall call) {
         boolean isReadOnly = call.request().login().own().isReadOnly();
         ListedMailbox listed = it.listed();
         ObjectNode json =
@@ -105,6 +132,9 @@ final class MailboxObjects {
                         listed.rights().all().containsAll(needed.all())
                                 && (!isReadOnly || needed.contains(Right.READ))
                                 && !(listed.name().isInbox() && needed.contains(Right.DELETE))));
+        if (!mayCreateBeside) {
+            rights.put("mayRename", false);
+        }
         return json;
     }
 }

@@ -6,6 +6,7 @@ import io.culver.imap.store.UserServices;
 import io.culver.mime.BodyLists;
 import io.culver.mime.MessageReader;
 import io.culver.mime.ParsedMessage;
+import io.culver.mime.TransferEncoding;
 import io.culver.model.BodyPart;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
@@ -24,6 +25,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -71,6 +73,19 @@ public final class Blobs {
 
     /** The blob can be opened any number of times. */
     public Optional<Supplier<InputStream>> find(AccountEmails account, String id) {
+        return locate(account, id, false).map(it -> it::open);
+    }
+
+    /** As {@link #find}, also for the parts of a draft's earlier versions. */
+    public Optional<Supplier<InputStream>> toAttach(AccountEmails account, String id) {
+        return locate(account, id, true).map(it -> it::open);
+    }
+
+    public Optional<BlobOctets> toDownload(AccountEmails account, String id) {
+        return locate(account, id, false);
+    }
+
+    private Optional<BlobOctets> locate(AccountEmails account, String id, boolean isAttached) {
         if (id.startsWith("S")) {
             return script(id).map(it -> () -> counted(new ByteArrayInputStream(it)));
         }
@@ -83,15 +98,14 @@ public final class Blobs {
                         .skip(1)
                         .map(Integer::valueOf)
                         .collect(Collectors.toCollection(ArrayDeque::new));
-        Optional<Supplier<InputStream>> source;
+        Optional<BlobOctets> blob;
         if (name.group(1) == null) {
-            source = uploaded(name.group(2));
+            blob = uploaded(name.group(2));
         } else {
             // The structure of a stored email is known, so its part is found without parsing.
             var email = new EmailId(Long.parseLong(name.group(1)));
-            source = stored(account, email, Optional.ofNullable(parts.poll()));
+            blob = stored(account, email, Optional.ofNullable(parts.poll()), isAttached);
         }
-        Optional<Supplier<InputStream>> blob = source.map(octets -> () -> counted(octets.get()));
         for (int number : parts) {
             blob = blob.flatMap(message -> partOf(message, number));
         }
@@ -99,20 +113,19 @@ public final class Blobs {
     }
 
     /** Reads the message once to find the part, and again whenever the part is opened. */
-    private static Optional<Supplier<InputStream>> partOf(
-            Supplier<InputStream> message, int number) {
-        BodyPart structure = parse(message.get()).structure();
-        return leaf(structure, number).map(part -> () -> decoded(message.get(), part));
+    private static Optional<BlobOctets> partOf(BlobOctets message, int number) {
+        BodyPart structure = parse(message.open()).structure();
+        return leaf(structure, number).map(part -> () -> decoded(message.open(), part));
     }
 
     private static InputStream decoded(InputStream message, BodyPart part) {
         return EmailContents.encoding(part).decode(cut(message, part.body()));
     }
 
-    private Optional<Supplier<InputStream>> uploaded(String key) {
+    private Optional<BlobOctets> uploaded(String key) {
         try {
             var _ = read(counted(user.openUpload(key)), 1);
-            return Optional.of(() -> user.openUpload(key));
+            return Optional.of(() -> counted(user.openUpload(key)));
         } catch (MailException failure) {
             if (failure.error() != MailError.NO_SUCH_MESSAGE) {
                 throw failure;
@@ -122,19 +135,39 @@ public final class Blobs {
     }
 
     /** Requests the email first, as the contents of expunged mail can still be read. */
-    private static Optional<Supplier<InputStream>> stored(
-            AccountEmails account, EmailId id, Optional<Integer> part) {
+    private Optional<BlobOctets> stored(
+            AccountEmails account, EmailId id, Optional<Integer> part, boolean isAttached) {
         List<EmailRow> found = new ArrayList<>();
-        account.emails(List.of(id), found::add);
+        if (isAttached && part.isPresent()) {
+            account.toAttach(id, found::add);
+        } else {
+            account.emails(List.of(id), found::add);
+        }
         if (found.isEmpty()) {
             return Optional.empty();
         }
         EmailRow email = found.getFirst();
-        Supplier<EmailContents> contents = () -> new EmailContents(account, found);
-        return part.isEmpty()
-                ? Optional.of(() -> contents.get().open(email, new Span(0, email.size())))
-                : leaf(contents.get().structure(email), part.get())
-                        .map(it -> () -> contents.get().decoded(email, it));
+        Function<Span, InputStream> message =
+                span -> counted(new EmailContents(account, found).open(email, span));
+        if (part.isEmpty()) {
+            return Optional.of(new BlobOctets.Stored(message, new Span(0, email.size())));
+        }
+        try {
+            BodyPart structure = new EmailContents(account, found).structure(email);
+            return leaf(structure, part.get()).map(it -> storedPart(message, it));
+        } catch (MailException failure) {
+            if (failure.error() != MailError.NO_SUCH_MESSAGE) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static BlobOctets storedPart(Function<Span, InputStream> message, BodyPart part) {
+        TransferEncoding encoding = EmailContents.encoding(part);
+        return encoding == TransferEncoding.IDENTITY
+                ? new BlobOctets.Stored(message, part.body())
+                : () -> encoding.decode(message.apply(part.body()));
     }
 
     private static Optional<BodyPart> leaf(BodyPart message, int number) {
@@ -153,7 +186,7 @@ public final class Blobs {
         });
     }
 
-    private static InputStream cut(InputStream message, Span span) {
+    static InputStream cut(InputStream message, Span span) {
         try {
             message.skipNBytes(span.offset());
         } catch (IOException e) {

@@ -76,11 +76,6 @@ public final class EmailContents {
         return meta(email).structure().orElseThrow();
     }
 
-    /** The octets of a part without its transfer encoding, if that is known. RFC 8621 §4.1.4 */
-    public InputStream decoded(EmailRow email, BodyPart part) {
-        return encoding(part).decode(open(email, part.body()));
-    }
-
     static TransferEncoding encoding(BodyPart part) {
         return TransferEncoding.of(part.fields().encoding()).orElse(TransferEncoding.IDENTITY);
     }

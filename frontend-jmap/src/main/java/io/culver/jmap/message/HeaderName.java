@@ -36,6 +36,17 @@ public record HeaderName(String field, Form form, boolean isAll) {
 
     /** Fails with {@code invalidArguments} for any other property. */
     public static HeaderName parse(String property) {
+        return inAnyForm(property).requireOwnForm();
+    }
+
+    /** As {@link #parse}, for a field that is only read. */
+    static HeaderName parseToRead(String property) {
+        HeaderName name = inAnyForm(property);
+        // Deviates from RFC 8621 §4.1.2.2: Twake Mail reads the fields of lists as text.
+        return name.form == Form.TEXT && Form.URLS.isFor(name.field) ? name : name.requireOwnForm();
+    }
+
+    private static HeaderName inAnyForm(String property) {
         Matcher parts = PROPERTY.matcher(property);
         String written = parts.matches() ? Objects.requireNonNullElse(parts.group(2), "Raw") : "";
         Form form =
@@ -43,13 +54,17 @@ public record HeaderName(String field, Form form, boolean isAll) {
                         .filter(it -> it.written.equals(written))
                         .findAny()
                         .orElseThrow(() -> MethodError.invalid("There is no property " + property));
-        String field = parts.group(1);
+        return new HeaderName(parts.group(1), form, parts.group(3) != null);
+    }
+
+    private HeaderName requireOwnForm() {
         if (form != Form.RAW
                 && !form.isFor(field)
                 && Stream.of(Form.values()).anyMatch(it -> it.isFor(field))) {
-            throw MethodError.invalid("The field " + field + " does not have the form " + written);
+            throw MethodError.invalid(
+                    "The field " + field + " does not have the form " + form.written);
         }
-        return new HeaderName(field, form, parts.group(3) != null);
+        return this;
     }
 
     /** What a short property of an email stands for. Others stay as they are. */

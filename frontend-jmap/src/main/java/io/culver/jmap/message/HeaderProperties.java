@@ -25,7 +25,7 @@ final class HeaderProperties {
                                                             .put("name", it.name())
                                                             .<JsonNode>set("value", it.raw()))));
         }
-        HeaderName name = HeaderName.parse(property);
+        HeaderName name = HeaderName.parseToRead(property);
         Function<WrittenField, JsonNode> parser =
                 it ->
                         room.take(
@@ -53,6 +53,6 @@ final class HeaderProperties {
     static boolean needsWholeHeader(String property) {
         return property.equals("headers")
                 || (property.startsWith("header:")
-                        && !ListedFields.includes(HeaderName.parse(property).field()));
+                        && !ListedFields.includes(HeaderName.parseToRead(property).field()));
     }
 }

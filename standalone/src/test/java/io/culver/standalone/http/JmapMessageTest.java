@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -239,5 +240,69 @@ class JmapMessageTest extends JmapFixture {
                                         + "']")
                         .findValue("header:X")
                         .asText());
+    }
+
+    /** RFC 9110 §8.6, §13.1.5, §14 */
+    @Test
+    void eachKindOfBlobHasALengthAndRanges() {
+        String text = "0123456789".repeat(40_000);
+        String encoded =
+                Base64.getMimeEncoder().encodeToString(text.getBytes(StandardCharsets.US_ASCII));
+        String message =
+                "Content-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\n\r\n"
+                        + text
+                        + "\r\n--b\r\nContent-Transfer-Encoding: base64\r\n\r\n"
+                        + encoded
+                        + "\r\n--b--\r\n";
+        String stored =
+                ada.email(ada.append("INBOX", message.replace("\r", "")), "properties: ['blobId']")
+                        .path("blobId")
+                        .asText();
+        for (String blob : List.of(stored, ada.upload(message))) {
+            assertRanges(blob, message);
+            assertRanges(blob + "-1", text);
+            assertRanges(blob + "-2", text);
+        }
+        for (String type : List.of("application/json", "text/plain", "text/event-stream")) {
+            String path = "/jmap/download/" + ada.account() + "/" + stored + "-1/a?type=" + type;
+            assertEquals("012", api.send(ada.request(path).header("Range", "bytes=0-2")).body());
+        }
+        assertEquals(new ServedApi.Answer(200, ""), api.send(ada.download(ada.upload(""))));
+    }
+
+    private void assertRanges(String blob, String text) {
+        int size = text.length();
+        var asText = HttpResponse.BodyHandlers.ofString();
+        var head = api.send(ada.download(blob).HEAD(), asText).headers();
+        assertEquals(size, head.firstValueAsLong("Content-Length").orElse(-1));
+        var whole =
+                api.send(
+                        ada.download(blob)
+                                .headers(
+                                        "Accept-Encoding",
+                                        "gzip",
+                                        "Range",
+                                        "bytes=1-2",
+                                        "If-Range",
+                                        "\"other\""),
+                        asText);
+        assertEquals(size, whole.headers().firstValueAsLong("Content-Length").orElse(-1));
+        assertEquals(text, whole.body());
+        var some =
+                api.send(
+                        ada.download(blob)
+                                .headers(
+                                        "Range",
+                                        "bytes=300003-300007",
+                                        "If-Range",
+                                        head.firstValue("ETag").orElseThrow()),
+                        asText);
+        assertEquals(206, some.statusCode());
+        assertEquals(text.substring(300_003, 300_008), some.body());
+        assertEquals(
+                List.of("bytes 300003-300007/" + size), some.headers().allValues("Content-Range"));
+        var beyond = api.send(ada.download(blob).header("Range", "bytes=" + size + "-"), asText);
+        assertEquals(416, beyond.statusCode());
+        assertEquals(List.of("bytes */" + size), beyond.headers().allValues("Content-Range"));
     }
 }

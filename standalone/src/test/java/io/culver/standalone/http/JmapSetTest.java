@@ -99,7 +99,7 @@ class JmapSetTest extends JmapFixture {
                     'mailboxIds/F999': true | invalidProperties mailboxIds
                     'mailboxIds/#none': true | invalidProperties mailboxIds/#none
                     mailboxIds: {F1: false} | invalidProperties mailboxIds
-                    'keywords/b': false, 'keywords/(': true | invalidProperties keywords/b keywords/(
+                    'keywords/b': 0, 'keywords/(': true | invalidProperties keywords/b keywords/(
                     'keywords/b/c': true | invalidPatch
                     keywords: {} | invalidPatch
                     'textBody/0/name': 'b' | invalidPatch
@@ -276,5 +276,26 @@ class JmapSetTest extends JmapFixture {
         Stream.of("Email", "Mailbox", "Identity", "EmailSubmission", "VacationResponse")
                 .forEach(it -> assertEquals("accountReadOnly", reader.error(it + "/set", "")));
         assertEquals(403, reader.upload(HttpRequest.BodyPublishers.noBody()).status());
+    }
+
+    /** RFC 8620 §2; RFC 8621 §2 */
+    @Test
+    void aGuestIsShownWhatTheyCanChange() {
+        JmapUser guest = JmapUser.add(api, root).in(ada);
+        String isReadOnly = "/accounts/" + ada.account() + "/isReadOnly";
+        ada.imap("CREATE a", "CREATE a/b", "SETACL a " + guest.name() + " lr");
+        assertTrue(guest.session().requiredAt(isReadOnly).booleanValue());
+        ada.imap("SETACL a/b " + guest.name() + " lrx");
+        assertFalse(guest.session().requiredAt(isReadOnly).booleanValue());
+        assertRenames(false, guest, "b");
+        ada.imap("SETACL a " + guest.name() + " lrxk");
+        assertRenames(false, guest, "a");
+        assertRenames(true, guest, "b");
+        assertRenames(true, ada, "a");
+    }
+
+    private static void assertRenames(boolean may, JmapUser user, String mailbox) {
+        assertEquals(may, user.mailbox(mailbox).requiredAt("/myRights/mayRename").booleanValue());
+        assertEquals(may ? "" : "forbidden", user.update("Mailbox", user.id(mailbox), "name: 'c'"));
     }
 }

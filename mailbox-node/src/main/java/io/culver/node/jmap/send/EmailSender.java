@@ -101,7 +101,9 @@ public record EmailSender(
         if (relay.isEmpty() || !rights.maySend(login)) {
             throw new SetError(
                     "forbiddenToSend",
-                    relay.isEmpty() ? "This server sends no mail" : "This password may not send");
+                    relay.isEmpty()
+                            ? "This server has no relay to send mail"
+                            : "This password may not send");
         }
         AccountId account = login.account();
         long size =
