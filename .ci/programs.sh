@@ -4,6 +4,7 @@
 clients=(
     chromium-driver curl dovecot-imapd dovecot-sieve getmail6 imapfilter interimap isync libio-socket-ssl-perl libmail-imapclient-perl
     fetchmail libsodium23 mpop neomutt offlineimap3 postfix roundcube-core roundcube-sqlite3 swaks thunderbird tmux xvfb
+    libnotmuch-dev notmuch
 )
 if ! dpkg -s "${clients[@]}" >/dev/null 2>&1; then
     apt-get update -qq

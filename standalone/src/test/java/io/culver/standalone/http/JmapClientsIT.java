@@ -10,14 +10,18 @@ import io.culver.testkit.net.SmtpSink;
 import io.culver.testkit.proof.Proof;
 import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import rs.ltt.jmap.common.entity.Email;
 import rs.ltt.jmap.common.entity.EmailAddress;
@@ -30,10 +34,10 @@ import rs.ltt.jmap.mua.Mua;
 import rs.ltt.jmap.mua.cache.InMemoryCache;
 
 /**
- * Others' libraries log in, list and read INBOX, flag its message, and send a reply. The tests
- * fetch two of them.
+ * Others' libraries log in, list and read INBOX, flag its message, and send a reply. So does
+ * mujmap, a finished program. The tests fetch what they need.
  */
-@Proof(group = ProofGroup.HTTP, minutes = 2)
+@Proof(group = ProofGroup.HTTP, minutes = 3)
 class JmapClientsIT extends JmapFixture {
     private final int port = ReservedPort.next();
     private SmtpSink relay;
@@ -80,10 +84,55 @@ class JmapClientsIT extends JmapFixture {
                         "localhost:" + api.server.jmap().orElseThrow().getPort(),
                         ada.name(),
                         ada.password());
-        Process client = command.directory(folder.toFile()).redirectErrorStream(true).start();
+        var _ = output(command.directory(folder.toFile()));
+        assertAnswered();
+    }
+
+    private static String output(ProcessBuilder command) throws IOException, InterruptedException {
+        Process client = command.redirectErrorStream(true).start();
         String output = new String(client.getInputStream().readAllBytes(), UTF_8);
         assertEquals(0, client.waitFor(), output);
+        return output;
+    }
+
+    /** Follows the manual, and then fetches what IMAP has changed. */
+    @Test
+    @Timeout(900)
+    void mujmap(@TempDir Path folder) throws IOException, InterruptedException {
+        String manual =
+                Pattern.compile("(?s)```sh\n(.*?)```")
+                        .matcher(Files.readString(Path.of("../docs/reference/jmap-programs.md")))
+                        .results()
+                        .map(it -> it.group(1))
+                        .collect(Collectors.joining())
+                        .replace("1444", String.valueOf(api.server.jmap().orElseThrow().getPort()))
+                        .replace("demo@example.org", ada.name())
+                        .replace("secret", ada.password());
+        String listed = withMujmap(folder, manual);
+        assertTrue(listed.contains("Eve; Ferry (inbox unread)"), listed);
         assertAnswered();
+
+        ada.imap("SELECT INBOX", "STORE 1 FLAGS \\Seen", "MOVE 1 Trash");
+        ada.append("INBOX", "From: Eve <eve@example.com>\nSubject: Train\n\nAt ten?\n");
+        listed =
+                withMujmap(
+                        folder.resolve("mail"),
+                        "export NOTMUCH_CONFIG=$PWD/.notmuch-config; mujmap -C culver sync; notmuch search from:eve");
+        assertTrue(
+                listed.contains("Ferry (deleted)") && listed.contains("Train (inbox unread)"),
+                listed);
+    }
+
+    private static String withMujmap(Path folder, String script)
+            throws IOException, InterruptedException {
+        String installer = Path.of("src/test/jmap/mujmap.sh").toAbsolutePath().toString();
+        return output(
+                new ProcessBuilder(
+                                "sh",
+                                "-ec",
+                                ". \"$0\"; export XDG_CACHE_HOME=\"$PWD/.cache\"\n" + script,
+                                installer)
+                        .directory(folder.toFile()));
     }
 
     /** Over TLS. RFC 8620 §1.7, §8.1 */
