@@ -27,7 +27,8 @@ public record DeleteAccount(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(
                         option = "--now",
-                        text = "Deletes its mail at once and for good, and tells what is left.")
+                        text =
+                                "Deletes its mail at once and for good, also its packs and exports that wait for a download.")
                 boolean now)
         implements Operation<AccountTopic, Operation.Done> {
 

@@ -152,7 +152,9 @@ public final class ChunkedFiles implements StoredFiles {
         return rows.find(new FileCipher(file).name())
                 .flatMap(row -> row.size().map(size -> new Entry(row.name(), size)))
                 .orElseThrow(() ->
-                        new MailException(MailError.INVALID, "no such file: it may have expired"));
+                        new MailException(
+                                MailError.INVALID,
+                                "no such file: it may have expired, or was erased with its account"));
     }
 
     @Override
