@@ -29,11 +29,13 @@
     @if(Stream.concat(account.storage().stream(), account.messages().stream()).anyMatch(it -> Amounts.isFull(it.used(), it.limit())))
         <div class="alert alert-warning">${t.text("account.full")}</div>
     @endif
+    @if(account.suspended())<div class="alert alert-warning">${t.text("suspension.on")}</div>@endif
+    !{var state = account.suspended() ? "suspension.mark" : "account.enabled";}
     @template.part.alarms(v, logins.alarms())
     <div class="card card-body">
         <dl class="facts">
             @if(account.person().isPresent())<div><dt>${t.text("manage.person")}</dt><dd>${t.name(account.person().get())}</dd></div>@endif
-            <div><dt>${t.text("account.state")}</dt><dd>${t.text(account.disabled() ? "account.disabled" : "account.enabled")}</dd></div>
+            <div><dt>${t.text("account.state")}</dt><dd>${t.text(account.disabled() ? "account.disabled" : state)}</dd></div>
             <div><dt>${t.text("account.last-login")}</dt><dd>${account.lastLogin().map(t::day).orElse(t.text("account.never"))}</dd></div>
             <div><dt>${t.text("security.factor")}</dt><dd>${t.text(factor.required() ? "page.on" : "page.off")}</dd></div>
             <div><dt>${t.text("account.retention")}</dt><dd>${t.span(account.retention())}</dd></div>

@@ -86,7 +86,7 @@ def use_the_table(_, you):
     you.run("document.getElementById('tick-all').click()")
     you.fill(what="delete")
     you.confirm("Apply")
-    you.reads("1 account is changed")
+    you.reads("1 account is deleted")
 
     you.press("Groups")
     you.fill(name="sales@example.org", user="bob@example.org")

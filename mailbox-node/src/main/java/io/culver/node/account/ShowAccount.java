@@ -60,6 +60,7 @@ public record ShowAccount(
      * @param storage in octets; absent, as are {@code messages} and {@code mailboxes}, if the mail
      *     cannot be read
      * @param shared whether it belongs to no user; false if the mail cannot be read
+     * @param suspended whether its domain is
      * @param standardStorage whether its limit of storage follows that of its domain or the server
      */
     public record Shown(
@@ -77,6 +78,7 @@ public record ShowAccount(
             boolean shared,
             boolean standardStorage,
             boolean actsForOthers,
+            boolean suspended,
             Optional<String> person) {
         private Optional<AccountQuota> quota() {
             return storage.map(
@@ -113,6 +115,7 @@ public record ShowAccount(
                 mail.isShared(),
                 mail.hasStandardStorage(),
                 on.topic().actingUsers().contains(id),
+                on.topic().suspended().containsDomainOf(entry.login()),
                 on.topic().people().nameOf(id));
     }
 
@@ -169,6 +172,9 @@ public record ShowAccount(
                 it.aliases().stream().map(LoginName::value).collect(Collectors.joining(" ")));
         it.quota().ifPresent(quota -> quota.print(out));
         it.person().ifPresent(name -> out.line("person: %s", name));
+        if (it.suspended()) {
+            out.line("domain: suspended");
+        }
         if (it.mail() != MailState.OPEN) {
             out.line("mail: %s", TextForms.format(it.mail()));
         }
@@ -183,6 +189,9 @@ public record ShowAccount(
         it.lastLogin().ifPresent(time -> fields.put("last_login", time));
         it.quota().ifPresent(quota -> quota.addTo(fields));
         it.person().ifPresent(name -> fields.put("person", name));
+        if (it.suspended()) {
+            fields.put("suspended", true);
+        }
         if (it.mail() != MailState.OPEN) {
             fields.put("mail", TextForms.format(it.mail()));
         }

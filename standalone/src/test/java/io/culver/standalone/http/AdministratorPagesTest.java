@@ -164,6 +164,11 @@ class AdministratorPagesTest extends JmapFixture {
         assertSays(
                 own.post("/accounts/several", "ticked", eve, "what", ""),
                 "Please choose what to do");
+        assertSays(
+                own.post("/accounts/several", "ticked", eve, "what", "quota", "storage", "5"),
+                "Please add the unit");
+        assertSays(
+                own.post("/account/quota", "account", eve, "storage", "5"), "Please add the unit");
         for (String what : List.of("disable", "enable", "quota", "delete")) {
             assertSays(
                     own.post("/accounts/several", "ticked", eve, "what", what, "storage", "5G"),

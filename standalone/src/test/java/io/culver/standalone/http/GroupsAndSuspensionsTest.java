@@ -137,6 +137,7 @@ class GroupsAndSuspensionsTest {
                             .post("/domains/suspend", "domain", "late.example", "confirmed", "yes"),
                     "This domain is suspended");
 
+            assertSays(browser(root).get("/account", "account", ada), "This domain is suspended");
             assertTrue(imap.read().text().contains("BYE"));
             awaitEnd(pop3);
             assertTrue(sieve.lines().anyMatch(it -> it.startsWith("BYE")));

@@ -113,11 +113,13 @@ class NewPasswordTest {
                 "thief@b.example");
         Browser own = Browser.of(api, ada);
         own.post("/safety/allow");
+        own.post("/absence", "on", "yes", "text", "Pay elsewhere");
         List<Browser> others = List.of(own.copy(), Browser.of(api, ada));
 
         Answer first = own.get("/safety/lock-out");
         assertSays(change(own, first, "wrong", NEW), "Step 1 of 3", "or the code is wrong");
         assertSays(change(own, first, PASSWORD, PASSWORD), "Step 1 of 3", "must differ");
+        assertSays(change(own, first, PASSWORD, "password"), "says: password: ");
         assertSays(own.get("/safety/lock-out/access"), "have not changed the password");
         Answer second = change(own, first, PASSWORD, NEW);
         assertSays(second, "The password is changed", "Step 2 of 3", "Step 3 of 3");
@@ -125,7 +127,13 @@ class NewPasswordTest {
         assertFalse(Browser.of(api, ada).isLoggedIn());
 
         Object[] ticks =
-                Stream.of("Stranger", "thief@", "fence@", "everybody", "Support also sees")
+                Stream.of(
+                                "Stranger",
+                                "thief@",
+                                "fence@",
+                                "Pay elsewhere",
+                                "everybody",
+                                "Support also sees")
                         .flatMap(it -> Stream.of("ticked", box(second, it)))
                         .toArray();
         for (int attempt = 0; attempt < 2; attempt++) {
@@ -134,6 +142,7 @@ class NewPasswordTest {
             assertFalse(last.body().contains("Not all that"));
         }
         assertEquals(List.of("Phone"), call("account app-password list").findValuesAsText("name"));
+        assertFalse(call("absence show").get("on").asBoolean());
         assertEquals("[]", call("mailbox shares").get("given").toString());
         assertFalse(call("filter list").toString().contains("b.example"));
     }

@@ -66,7 +66,7 @@ public record Failure(int status, String key, Optional<String> field, Optional<S
                 status(error),
                 Words.key("error", error),
                 Optional.empty(),
-                Optional.of(said).filter(_ -> needsDetail));
+                Optional.of(said.replaceFirst("^arguments\\.", "")).filter(_ -> needsDetail));
     }
 
     private static int status(MailError error) {

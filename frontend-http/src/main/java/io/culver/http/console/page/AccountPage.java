@@ -58,7 +58,7 @@ final class AccountPage {
     }
 
     private static Response setQuota(Visit visit) {
-        Optional<QuotaAmount> storage = Amounts.changed(visit.form(), "storage", "default");
+        Optional<QuotaAmount> storage = Amounts.changedSize(visit.form(), "storage", "default");
         if (storage.isEmpty()) {
             return visit.done("/account", "unchanged");
         }

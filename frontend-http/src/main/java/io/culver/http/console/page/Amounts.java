@@ -1,6 +1,8 @@
 package io.culver.http.console.page;
 
+import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Form;
+import io.culver.model.QuotaResource;
 import io.culver.node.account.QuotaAmount;
 import java.util.Optional;
 
@@ -17,6 +19,19 @@ public final class Amounts {
         return unit == 0
                 ? String.valueOf(octets)
                 : (octets >> (10 * unit)) + UNITS.substring(unit - 1, unit);
+    }
+
+    /** As {@link #changed}, for an amount of storage. */
+    static Optional<QuotaAmount> changedSize(Form form, String field, String ifEmpty) {
+        return changed(form, field, ifEmpty).map(it -> requireUnit(field, it));
+    }
+
+    /** Rejects a small number without a unit: it would count bytes, and stop all mail. */
+    static QuotaAmount requireUnit(String field, QuotaAmount size) {
+        if (size.value().matches("[0-9]+") && size.doubt(QuotaResource.STORAGE).isPresent()) {
+            throw Failure.in(field, "account.quota.no-unit").refusal();
+        }
+        return size;
     }
 
     /** Absent if the field is unchanged, or if the form lacks it. */

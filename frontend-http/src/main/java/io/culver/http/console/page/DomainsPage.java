@@ -117,11 +117,11 @@ final class DomainsPage {
                 new ChangeDomain(
                         domain,
                         form.changed("displayName").map(String::strip),
-                        Amounts.changed(form, "storage", "default"),
+                        Amounts.changedSize(form, "storage", "default"),
                         Amounts.changed(form, "messages", "default"),
                         Amounts.changed(form, "mailboxes", "default"),
                         Amounts.changed(form, "maxAccounts", "unlimited"),
-                        Amounts.changed(form, "maxStorage", "unlimited")));
+                        Amounts.changedSize(form, "maxStorage", "unlimited")));
     }
 
     private static Response remove(Visit visit) {

@@ -6,6 +6,7 @@ import io.culver.http.console.frame.Visit;
 import io.culver.http.console.text.Words;
 import io.culver.model.LoginName;
 import io.culver.node.account.ShowAccount;
+import io.culver.node.account.Switch;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Paged;
 import io.culver.node.login.ListAppPasswords;
@@ -16,10 +17,13 @@ import io.culver.node.mailbox.Share;
 import io.culver.node.mailbox.ShareMailbox;
 import io.culver.node.past.ShowConsent;
 import io.culver.node.past.WithdrawConsent;
+import io.culver.node.sieve.Absence;
 import io.culver.node.sieve.DeactivateScript;
 import io.culver.node.sieve.ListRules;
 import io.culver.node.sieve.RemoveRule;
 import io.culver.node.sieve.Rule;
+import io.culver.node.sieve.SetAbsence;
+import io.culver.node.sieve.ShowAbsence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +51,7 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
             return new Found(all, false);
         }
         if (visit.may(ListRules.class)) {
+            absence(visit).ifPresent(all::add);
             all.addAll(filters(visit));
         }
         List<Share> shares =
@@ -79,6 +84,22 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
                             visit.may(RevokeAppPassword.class)));
         }
         return all;
+    }
+
+    /** An intruder's note can tell each sender to write or pay elsewhere. */
+    private static Optional<Revocable> absence(Visit visit) {
+        var off =
+                new SetAbsence(
+                        visit.account(),
+                        Switch.OFF,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
+        return Optional.of(visit.run(new ShowAbsence(visit.account())))
+                .filter(Absence::on)
+                .map(it -> visit.words().say("lock-out.absence", it.text().replaceAll("\\s+", " ")))
+                .map(text -> new Revocable("absence", text, off, visit.may(SetAbsence.class)));
     }
 
     /** All rules, as one that files or marks mail can hide it, too. */

@@ -48,7 +48,7 @@ public final class SeveralAccounts {
         }
         Function<LoginName, Operation<?, ?>> operation = operation(action, form);
         if (form.has("confirmed")) {
-            return each(visit, ticked, operation);
+            return each(visit, action, ticked, operation);
         }
         String question = Words.key("confirm.several", action);
         return Confirmation.ask(
@@ -60,7 +60,8 @@ public final class SeveralAccounts {
             case DISABLE -> DisableAccount::new;
             case ENABLE -> EnableAccount::new;
             case QUOTA -> {
-                var storage = Optional.of(form.requiredTyped("storage", QuotaAmount::new));
+                QuotaAmount typed = form.requiredTyped("storage", QuotaAmount::new);
+                var storage = Optional.of(Amounts.requireUnit("storage", typed));
                 yield it -> new ChangeQuota(it, storage, Optional.empty(), Optional.empty());
             }
             case DELETE -> it -> new DeleteAccount(it, false);
@@ -68,7 +69,10 @@ public final class SeveralAccounts {
     }
 
     private static Response each(
-            Visit visit, List<LoginName> accounts, Function<LoginName, Operation<?, ?>> operation) {
+            Visit visit,
+            Action action,
+            List<LoginName> accounts,
+            Function<LoginName, Operation<?, ?>> operation) {
         Map<LoginName, Failure> refused = new LinkedHashMap<>();
         for (LoginName it : accounts) {
             try {
@@ -84,6 +88,8 @@ public final class SeveralAccounts {
                 Map.of(
                         "changed",
                         accounts.size() - refused.size(),
+                        "areDeleted",
+                        action == Action.DELETE,
                         "refused",
                         refused,
                         "back",
