@@ -18,6 +18,7 @@ import io.culver.node.past.RowId;
 import io.culver.node.past.ShowTimeline;
 import io.culver.node.past.TimelineRow;
 import io.culver.node.past.UndoRow;
+import io.culver.node.past.timeline.TimelineLimits;
 import io.culver.node.transfer.PackAccount;
 import io.culver.node.transfer.UnpackAccount;
 import io.culver.standalone.console.LateClock;
@@ -41,6 +42,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The timeline, {@code account missing}, {@code bring-back} and the notice have one idea of lost
@@ -266,6 +269,49 @@ class LostMailTest {
         assertEquals("moved", page.at("/rows/0/kind").asText());
         assertFalse(page.toString().matches(".*(Payslip|Archive|b\\.example).*"), page::toString);
         assertEquals(1, rows(ada).getFirst().copies().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Archive, true, 1",
+        "Archive, false, 1",
+        "INBOX, false, 1",
+        "Trash, true, 2",
+        "Trash, false, 2"
+    })
+    void mailThatIsUploadedAgainIsNoLoss(String target, boolean uploadsFirst, int lost) {
+        JmapUser ada = JmapUser.add(api, root);
+        String moved = "Message-ID: <1@example.org>\nSubject: moved\n\n";
+        String deleted = "Message-ID: <2@example.org>\nSubject: one\n\n";
+        List.of(moved, deleted).forEach(it -> ada.append("INBOX", it));
+        Runnable upload =
+                () ->
+                        List.of("X-TUID: 0123456789ab\n" + moved, deleted.replace("one", "two"))
+                                .forEach(it -> ada.append(target, it));
+        Runnable delete = () -> ada.imap("SELECT INBOX", "STORE 1:2 +FLAGS (\\Deleted)", "EXPUNGE");
+        (uploadsFirst ? List.of(upload, delete) : List.of(delete, upload)).forEach(Runnable::run);
+
+        TimelineRow row = rows(ada).getFirst();
+        assertEquals(lost, row.messages());
+        assertEquals(lost, previewOfUndo(ada, row.id().value()).messages());
+        assertEquals(lost, bringBack(ada, List.of(), false).messages());
+    }
+
+    @Test
+    void beyondTheRememberedUploadsADeletionIsALoss() {
+        JmapUser ada = JmapUser.add(api, root);
+        for (String mailbox : List.of("INBOX", "Archive")) {
+            IntStream.rangeClosed(1000, 1000 + TimelineLimits.REUPLOADS)
+                    .mapToObj(number -> " {24+}\r\nMessage-ID: <" + number + "@a>\r\n\r\n")
+                    .gather(Gatherers.windowFixed(100))
+                    .forEach(some -> ada.imap("APPEND " + mailbox + String.join("", some)));
+        }
+        ada.imap(
+                "SELECT INBOX",
+                "STORE 1:%s +FLAGS.SILENT (\\Deleted)".formatted(TimelineLimits.REUPLOADS),
+                "EXPUNGE");
+
+        assertEquals(List.of(1L), rows(ada).stream().map(TimelineRow::messages).toList());
     }
 
     @Test

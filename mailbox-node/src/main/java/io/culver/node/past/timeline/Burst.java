@@ -51,7 +51,7 @@ public final class Burst {
         /** Trash was emptied, which the rows that filled it show. */
         EMPTYING,
         EXPIRY,
-        /** A draft was replaced. */
+        /** A draft was replaced, or a message by its upload. */
         DRAFT,
         /** A row was taken back, which shows that. */
         UNDO

@@ -33,14 +33,16 @@ final class Detector implements MailVisitor {
     private final Bursts bursts;
     private final Returns returns;
     private final Crossings crossings;
+    private final Reuploads reuploads;
     private final HalfMoves halfMoves = new HalfMoves();
     private final ReplacedDrafts drafts = new ReplacedDrafts();
     private final EmailSet everDeleted = new EmailSet();
 
-    Detector(Bursts bursts, Crossings crossings) {
+    Detector(Bursts bursts, Crossings crossings, Reuploads reuploads) {
         this.bursts = bursts;
         this.returns = bursts.returns();
         this.crossings = crossings;
+        this.reuploads = reuploads;
     }
 
     /** A row that is undone needs the flags of its messages. */
@@ -102,6 +104,7 @@ final class Detector implements MailVisitor {
         drafts.appended(at, messages);
         if (at.entry().origin() instanceof Origin.Login) {
             returns.cameBack(at, crossings.uploaded(at, mailbox, messages));
+            returns.replaced(at, reuploads.uploaded(at, mailbox, messages));
             return;
         }
         List<EmailId> known =
@@ -196,6 +199,9 @@ final class Detector implements MailVisitor {
             Step abroad = step.with(step.key().to(it.target())).into(it.name(), Optional.empty());
             rest.take(abroad, it.originals()).ifPresent(burst -> burst.copies.addAll(it.copies()));
         }
+        EmailSet replaced = reuploads.expunged(at, mailbox, rows, everDeleted);
+        returns.wentAbroad(at, mailbox, replaced);
+        var _ = rest.take(step.with(Cause.DRAFT), replaced);
         Returns.Trashed trashed = returns.deleted(at, mailbox, rest.emails);
         var _ = rest.take(step.with(Cause.EMPTYING), trashed.recent());
         rest.takeAll(at.isExpiryIn(mailbox) ? step.with(Cause.EXPIRY) : step)

@@ -195,10 +195,8 @@ public final class Reading {
         var bursts = new Bursts(owner.kept().since(), authors, wanted);
         Optional<AccountId> user = Optional.of(own.account).filter(_ -> targets.size() > 1);
         var crossings = new Crossings(source.account, user, uploadsOutside(source), lookalikes);
-        var present =
-                new Present(
-                        owner.replay(Optional.empty(), new Detector(bursts, crossings)),
-                        source.actor);
+        var detector = new Detector(bursts, crossings, new Reuploads(source.account, lookalikes));
+        var present = new Present(owner.replay(Optional.empty(), detector), source.actor);
         crossings.end();
         replays.put(source, crossings);
         if (targets.contains(source)

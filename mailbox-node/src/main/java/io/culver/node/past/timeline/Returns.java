@@ -170,11 +170,23 @@ final class Returns {
         }
     }
 
-    /** Messages were moved to another account. */
+    /** Messages were moved to another account, or by an upload. */
     void wentAbroad(PastChange at, MailboxState mailbox, EmailSet emails) {
         awaiting(emails).stream()
                 .filter(it -> isBinOf(at, it, mailbox))
                 .forEach(it -> rescue(at, it, emails));
+    }
+
+    /** Deleted messages were uploaded again, and leave the rows of their deletion. */
+    void replaced(PastChange at, EmailSet emails) {
+        for (Burst it : awaiting(emails)) {
+            if (it.kind() == Kind.DELETED && it.key.isPlain()) {
+                it.emails.removeAll(it.open.intersect(emails));
+                it.open.removeAll(emails);
+            } else {
+                var _ = close(at, it, emails);
+            }
+        }
     }
 
     /** Messages have come back from another account, with new ids. */

@@ -39,6 +39,12 @@ public final class TimelineLimits {
      */
     public static final int ARRIVALS = 50_000;
 
+    /**
+     * The latest uploads, and deletions, in which a move within one account is found: 300 octets of
+     * heap each.
+     */
+    public static final int REUPLOADS = 5_000;
+
     /** Uploads with one size and date that are compared with a deleted message. */
     static final int LOOKALIKES = 200;
 
