@@ -46,7 +46,7 @@
                     </label>
                     <div class="details">
                         @if(it.from().isPresent())<span>${t.name(it.from().get())}</span>@endif
-                        <span>${t.name(it.received())}</span>
+                        <span>${t.name(it.received())}</span><span>${t.size(it.size())}</span>
                         @if(!placed.now().isEmpty())<span>${t.say("timeline.now", placed.now())}</span>@endif
                         @if(page.rows().getFirst().owner().isEmpty())
                             <a href="${v.link("/timeline/story", "message", it.emailId())}">${t.text("timeline.story")}</a>

@@ -65,7 +65,7 @@
             </div>
         @endif
         @for(var it : recovery.copies())
-            <div class="alert alert-warning">${t.say("timeline.copies", it.messages(), it.mailbox(), it.owner())} ${t.text("recovery.copies")}</div>
+            <div class="alert alert-warning">@template.part.copies(v, it, true)</div>
         @endfor
         <div class="card">
             @template.part.recovery(v, recovery)

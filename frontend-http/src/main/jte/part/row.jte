@@ -30,7 +30,7 @@
             !{var isByReader = result.by().kind() == ChangeAuthor.Kind.USER && result.by().name().equals(v.ownAccount());}
             <div class="details mt-1">
                 <span class="text-success-emphasis">${says.result(result)} ${isByReader ? null : sentences.author(result.by())}</span>
-                @if(v.may(UndoRow.class))
+                @if(v.may(UndoRow.class) && says.canTakeBack(result))
                     <a class="quiet" href="${v.link("/timeline/undo", "row", result.id())}">${says.takeBack()}<span class="visually-hidden">: ${says.title()}</span></a>
                 @endif
             </div>
@@ -38,7 +38,7 @@
             <div class="details mt-1">${t.text("timeline.settled")}</div>
         @endif
         @for(var it : row.copies())
-            <div class="small mt-1 text-warning-emphasis">${t.say("timeline.copies", it.messages(), it.mailbox(), it.owner())}</div>
+            <div class="small mt-1 text-warning-emphasis">@template.part.copies(v, it, false)</div>
         @endfor
     </div>
     <div class="buttons column-gap-3 ms-auto small">

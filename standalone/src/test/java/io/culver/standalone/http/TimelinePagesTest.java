@@ -377,6 +377,16 @@ class TimelinePagesTest {
     }
 
     @Test
+    void anEmptyFolderThatIsBackHasNothingToDeleteAgain() throws IOException {
+        on(1, ada, "CREATE A", "RENAME A B", "DELETE B");
+        browser.post(Browser.form(browser.get("/timeline"), "deleted with"));
+
+        Answer page = browser.get("/timeline");
+        assertSays(page, "Folder A renamed to B", "Undone");
+        assertFalse(page.body().contains("Delete them again"));
+    }
+
+    @Test
     void saysThatMailHasExpired() throws IOException {
         fill(ada, "INBOX", 2);
         empty(1, ada, "INBOX");

@@ -31,8 +31,9 @@ public record RowSentences(Words words, TimelineRow row) {
                 row.target()
                         .map(it -> folder(it, row.targetOwner()))
                         .orElse(words.say("timeline.elsewhere"));
-        Content title =
-                words.say(Words.key("timeline.row", row.kind()), row.messages(), tree, target);
+        String key =
+                isRenamedInPlace() ? "timeline.renamed" : Words.key("timeline.row", row.kind());
+        Content title = words.say(key, row.messages(), tree, target);
         long emptied = row.emptied().orElse(0L);
         return emptied == 0
                 ? title
@@ -65,6 +66,20 @@ public record RowSentences(Words words, TimelineRow row) {
     /** The text of the link that takes its undos back. */
     public String takeBack() {
         return words.text(isDeletion() ? "timeline.delete-again" : "timeline.undo-result");
+    }
+
+    /**
+     * An undo that has only created an empty folder has made no change that could be taken back.
+     */
+    public boolean canTakeBack(TimelineRow.Result result) {
+        return result.messages() > 0 || row.kind() != TimelineRow.Kind.MAILBOX_DELETED;
+    }
+
+    private boolean isRenamedInPlace() {
+        return row.kind() == TimelineRow.Kind.MAILBOX_RENAMED
+                && row.target()
+                        .filter(it -> it.parent().equals(row.mailbox().parent()))
+                        .isPresent();
     }
 
     private boolean isDeletion() {
