@@ -106,6 +106,8 @@ final class EventSource {
     private void follow(OutputStream out) throws IOException, InterruptedException {
         isFollowing = true;
         long lastSent = System.nanoTime();
+        // Comments keep their own time, or they would show a guest each hidden change.
+        long nextComment = lastSent + JmapLimits.SILENCE.toNanos();
         while (login.use()) {
             ObjectNode news = news();
             if (!news.isEmpty()) {
@@ -123,14 +125,15 @@ final class EventSource {
             } else if (ping.isPositive() && System.nanoTime() - lastSent >= ping.toNanos()) {
                 write(out, "event: ping\ndata: {\"interval\":" + ping.toSeconds() + "}\n\n");
                 lastSent = System.nanoTime();
-            } else if (System.nanoTime() - lastSent >= JmapLimits.SILENCE.toNanos()) {
+            } else if (System.nanoTime() - nextComment >= 0) {
+                nextComment = System.nanoTime() + JmapLimits.SILENCE.toNanos();
                 write(out, ":\n\n");
             }
             long untilPing =
                     ping.isZero() ? Long.MAX_VALUE : lastSent + ping.toNanos() - System.nanoTime();
             var _ =
                     notices.tryAcquire(
-                            Math.min(untilPing, JmapLimits.SILENCE.toNanos()),
+                            Math.min(untilPing, nextComment - System.nanoTime()),
                             TimeUnit.NANOSECONDS);
             notices.drainPermits();
         }

@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 /**
  * Names what one user sees of an account after one entry of its log. RFC 8620 §5.1
  *
- * @param check of the entry's hash, as a restored store uses numbers again, and of a guest's
- *     rights, as groups change outside the log
+ * @param seq for a guest, the last change in a mailbox that they may read
+ * @param check of the entry's hash, as a restored store uses numbers again; for a guest, of the
+ *     mailboxes that they see
  */
 public record EmailState(ModSeq seq, int check) {
     private static final Pattern FORM = Pattern.compile("(0|[1-9][0-9]{0,17})-([0-9a-f]{8})");

@@ -15,6 +15,7 @@ import io.culver.model.EntryId;
 import io.culver.model.Flags;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
+import io.culver.model.ModSeq;
 import io.culver.model.Right;
 import io.culver.model.email.EmailLimits;
 import io.culver.model.email.EmailState;
@@ -44,7 +45,11 @@ public abstract class EmailPlan {
      * @param refused by email id; {@link #WHOLE} stands for the call
      */
     public record Result(
-            String oldState, EmailState state, Map<Long, SetError> refused, boolean hasEffect) {
+            String oldState,
+            EmailState state,
+            ModSeq seq,
+            Map<Long, SetError> refused,
+            boolean hasEffect) {
         public static final long WHOLE = 0;
     }
 
@@ -95,6 +100,7 @@ public abstract class EmailPlan {
         return new Result(
                 isRepeated ? "" : isKnown ? known : before.state().toString(),
                 view(commit, use).state(),
+                commit.state().seq(),
                 refused,
                 isRepeated || commit.state().seq().isAfter(before.account().seq()));
     }
@@ -117,6 +123,9 @@ public abstract class EmailPlan {
         if (known.isEmpty() || known.equals(now.state().toString())) {
             return !known.isEmpty();
         }
+        if (now.isOfGuest()) {
+            return false; // the entries since may be hidden, and must not decide
+        }
         EmailState state;
         try {
             state = EmailState.parse(known);
@@ -128,9 +137,8 @@ public abstract class EmailPlan {
         }
         List<RecentChanges.Committed> since = history.changesAfter(state.seq());
         return state.equals(
-                        EmailView.stateOf(
-                                new EntryId(state.seq(), since.getFirst().predecessor()),
-                                now.rights()))
+                        EmailViews.stateOf(
+                                new EntryId(state.seq(), since.getFirst().predecessor())))
                 && since.stream().allMatch(it -> isUnseen(it.change()));
     }
 

@@ -61,7 +61,7 @@ public final class EmailView {
 
     /** Fails with {@code NO_SUCH_ACCOUNT} for a guest who may read nothing. */
     EmailView requireReadable() {
-        if (use.actor() instanceof Actor.Guest && readable.isEmpty()) {
+        if (isOfGuest() && readable.isEmpty()) {
             throw new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
         }
         return this;
@@ -76,11 +76,13 @@ public final class EmailView {
     }
 
     public EmailState state() {
-        return stateOf(new EntryId(account.seq(), hash), rights());
+        return isOfGuest()
+                ? GuestState.of(account, use.actor())
+                : EmailViews.stateOf(new EntryId(account.seq(), hash));
     }
 
-    static EmailState stateOf(EntryId entry, String rights) {
-        return new EmailState(entry.seq(), entry.hash().value().hashCode() ^ rights.hashCode());
+    boolean isOfGuest() {
+        return use.actor() instanceof Actor.Guest;
     }
 
     /** Those of a guest on all mailboxes, the same on each node. */

@@ -2,6 +2,7 @@ package io.culver.mailbox.email;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.IdSet;
 import io.culver.mailbox.domain.Segment;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,8 +34,8 @@ import java.util.stream.LongStream;
  * Finds the {@link EmailView}s of accounts, counts their mailboxes, and compares two views.
  * Thread-safe.
  *
- * <p>An {@link EmailState} names an entry of the account's log, with a hash of that entry and of a
- * guest's rights. So nothing is stored for it: an earlier state is found in memory, or replayed
+ * <p>An {@link EmailState} names an entry of the account's log, with a hash of that entry, or is a
+ * {@link GuestState}. So nothing is stored for it: an earlier state is found in memory, or replayed
  * from the log.
  */
 public final class EmailViews {
@@ -75,8 +77,14 @@ public final class EmailViews {
 
     /** The present state, with all acknowledged changes. Fails as {@link #at}. */
     public EmailState state(AccountUse use) {
-        EntryId last = states(use).last();
-        return use.actor() instanceof Actor.Owner ? stateOf(last) : at(use, last.seq()).state();
+        return use.actor() instanceof Actor.Owner
+                ? stateOf(states(use).last())
+                : present(use).state();
+    }
+
+    private EmailView present(AccountUse use) {
+        NamedStates states = states(use);
+        return new EmailView(use, states.atLeast(states.last().seq())).requireReadable();
     }
 
     /**
@@ -112,7 +120,7 @@ public final class EmailViews {
 
     /** The state of an account's own user. */
     public static EmailState stateOf(EntryId entry) {
-        return EmailView.stateOf(entry, "");
+        return new EmailState(entry.seq(), entry.hash().value().hashCode());
     }
 
     /**
@@ -125,9 +133,7 @@ public final class EmailViews {
                 new EmailView(
                         new AccountUse(owner.account(), guest),
                         new NamedStates.Named(owner.currentOutline(), last.hash()));
-        return view.readable().isEmpty()
-                ? Optional.empty()
-                : Optional.of(EmailView.stateOf(last, view.rights()));
+        return view.readable().isEmpty() ? Optional.empty() : Optional.of(view.state());
     }
 
     /** An email of the account's own user, with all acknowledged changes. */
@@ -139,19 +145,34 @@ public final class EmailViews {
     }
 
     /**
-     * The state after this entry if it is in memory and a guest's rights are still the same, or
+     * The state with this number if it is in memory and a guest's rights are still the same, or
      * else a later one. Fails with {@code NO_SUCH_ACCOUNT} for a guest who may read nothing.
      */
     public EmailView at(AccountUse use, ModSeq seq) {
+        if (use.actor() instanceof Actor.Guest) {
+            return ofGuestAt(use, seq);
+        }
         NamedStates states = states(use);
-        EmailView now = new EmailView(use, states.atLeast(seq)).requireReadable();
-        if (now.account().seq().equals(seq)) {
+        NamedStates.Named now = states.atLeast(seq);
+        return new EmailView(
+                use, now.state().seq().equals(seq) ? now : states.kept(seq).orElse(now));
+    }
+
+    /** Reads the head, as the number does not show whether this node has missed a lost right. */
+    private EmailView ofGuestAt(AccountUse use, ModSeq seq) {
+        EmailView now = present(use);
+        if (now.state().seq().equals(seq)) {
             return now;
         }
-        return states.kept(seq)
-                .map(named -> new EmailView(use, named))
-                .filter(then -> then.rights().equals(now.rights()))
+        return keptView(now, it -> it.state().seq().equals(seq) && it.rights().equals(now.rights()))
                 .orElse(now);
+    }
+
+    /** The latest such view in memory, up to the present one. */
+    private Optional<EmailView> keptView(EmailView now, Predicate<EmailView> wanted) {
+        return states(now.use())
+                .latestKept(now.account().seq(), it -> wanted.test(new EmailView(now.use(), it)))
+                .map(it -> new EmailView(now.use(), it));
     }
 
     /** The mailboxes of a view. Counts are optional, as they can need a scan of all emails. */
@@ -189,6 +210,9 @@ public final class EmailViews {
      * the counts of threads depend on that.
      */
     private Optional<EmailView> comparableView(EmailState state, EmailView now) {
+        if (now.isOfGuest()) {
+            return keptView(now, it -> it.state().equals(state));
+        }
         return states(now.use())
                 .kept(state.seq())
                 .map(named -> new EmailView(now.use(), named))
@@ -207,16 +231,31 @@ public final class EmailViews {
             return now;
         }
         boolean isEarlier = now.account().seq().isAfter(state.seq());
+        if (isEarlier && now.isOfGuest()) {
+            return keptView(now, it -> it.state().equals(state))
+                    .or(() -> replayedForGuest(state, now))
+                    .filter(then -> !now.account().lives().renewAfter(then.account().seq()))
+                    .orElseThrow(EmailState::unknown);
+        }
         if (!isEarlier || now.account().lives().renewAfter(state.seq())) {
             throw EmailState.unknown();
         }
         NamedStates states = states(now.use());
-        // The hash differs if the client's state is of another history, or of other rights.
+        // The hash differs if the client's state is of another history.
         return states.kept(state.seq())
                 .or(() -> states.replay(state.seq()))
                 .map(named -> new EmailView(now.use(), named))
                 .filter(then -> then.state().equals(state))
                 .orElseThrow(EmailState::unknown);
+    }
+
+    /** Any entry with this state serves, also if the first one is no longer retained. */
+    private Optional<EmailView> replayedForGuest(EmailState state, EmailView now) {
+        Predicate<AccountState> hasState = it -> GuestState.of(it, now.use().actor()).equals(state);
+        return states(now.use())
+                .replayUntil(state.seq(), GuestState::mayKeepNumber, hasState)
+                .filter(it -> now.account().seq().isAfter(it.state().seq()))
+                .map(it -> new EmailView(now.use(), it));
     }
 
     /**

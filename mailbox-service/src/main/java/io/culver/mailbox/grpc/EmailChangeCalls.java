@@ -16,7 +16,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.email.EmailLimits;
-import io.culver.model.email.EmailState;
 import io.culver.proto.AttemptCodec;
 import io.culver.proto.EmailChangeCodec;
 import io.culver.proto.FlagCodec;
@@ -82,11 +81,12 @@ record EmailChangeCalls(AccountOwners owners, AccountAccess access, AppendMessag
                                 EmailChangeCodec.mailboxes(start.getMailboxIdsList()),
                                 stored);
                 mayBeUsed = true;
-                EmailsChanged.Builder changed = commit(addition, start.getAccountId(), start);
+                EmailPlan.Result result = execute(addition, start.getAccountId(), start);
+                EmailsChanged.Builder changed = encode(result);
                 if (!changed.getHasEffect()) {
                     upload.discard();
                 } else if (addition.added().equals(stored)) {
-                    upload.announce(EmailState.parse(changed.getState()).seq());
+                    upload.announce(result.seq());
                 }
                 return changed.setCreated(addition.added().email().value())
                         .setThreadId(addition.added().thread().value())
@@ -107,9 +107,15 @@ record EmailChangeCalls(AccountOwners owners, AccountAccess access, AppendMessag
     }
 
     private EmailsChanged.Builder commit(EmailPlan plan, ByteString account, Message request) {
+        return encode(execute(plan, account, request));
+    }
+
+    private EmailPlan.Result execute(EmailPlan plan, ByteString account, Message request) {
         AccountUse use = access.toChange(account);
-        EmailPlan.Result result =
-                plan.commit(owners.owner(use.account()), use, AttemptCodec.decode(request));
+        return plan.commit(owners.owner(use.account()), use, AttemptCodec.decode(request));
+    }
+
+    private static EmailsChanged.Builder encode(EmailPlan.Result result) {
         var changed =
                 EmailsChanged.newBuilder()
                         .setOldState(result.oldState())

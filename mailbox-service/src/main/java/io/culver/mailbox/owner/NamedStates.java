@@ -10,8 +10,10 @@ import io.culver.model.Lives;
 import io.culver.model.ModSeq;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
@@ -91,16 +93,46 @@ public final class NamedStates {
         return Optional.ofNullable(kept.get(seq)).flatMap(this::use);
     }
 
+    /** The latest such state in memory, up to this entry. */
+    public Optional<Named> latestKept(ModSeq upTo, Predicate<Named> wanted) {
+        List<Bookmark> all;
+        synchronized (this) {
+            all = List.copyOf(kept.values());
+        }
+        return all.stream()
+                .filter(it -> !it.seq().isAfter(upTo))
+                .sorted(Comparator.comparing(Bookmark::seq).reversed())
+                .filter(it -> named(it).filter(wanted).isPresent())
+                .findFirst()
+                .flatMap(this::use);
+    }
+
+    /**
+     * Reads the first such state that is retained, from this entry on.
+     *
+     * @param matters later states are tested only after these changes
+     */
+    public Optional<Named> replayUntil(
+            ModSeq from, Predicate<Change> matters, Predicate<AccountState> wanted) {
+        var isDue = new AtomicBoolean(true);
+        PastVisitor search =
+                (before, _, entry) ->
+                        !(isDue.getAndSet(matters.test(entry.change())) && wanted.test(before));
+        Bookmark found = follow(from, search);
+        return found.start()
+                .filter(it -> it.hash().isPresent() && wanted.test(it.state()))
+                .flatMap(_ -> use(found));
+    }
+
+    private Bookmark follow(ModSeq from, PastVisitor visitor) {
+        Head head = damaged.watch(account, heads::read);
+        var past = new PastReader(account, environment, head);
+        return damaged.watch(account, head, () -> past.follow(from, nearest(from), visitor));
+    }
+
     /** Reads the state after an entry before the last one. Absent if it is not retained. */
     public Optional<Named> replay(ModSeq seq) {
-        Head head = damaged.watch(account, heads::read);
-        Bookmark found =
-                damaged.watch(
-                        account,
-                        head,
-                        () ->
-                                new PastReader(account, environment, head)
-                                        .follow(seq, nearest(seq), (_, _, _) -> false));
+        Bookmark found = follow(seq, (_, _, _) -> false);
         return found.seq().equals(seq) ? use(found) : Optional.empty();
     }
 
@@ -122,6 +154,10 @@ public final class NamedStates {
 
     private Optional<Named> use(Bookmark bookmark) {
         keep(bookmark);
+        return named(bookmark);
+    }
+
+    private static Optional<Named> named(Bookmark bookmark) {
         return bookmark.start().map(it -> new Named(it.state(), it.hash().orElseThrow()));
     }
 

@@ -357,6 +357,7 @@ class JmapPushTest extends JmapFixture {
         enter(bob);
         ada.append("INBOX", "A: b\n\n");
         ada.append("Sent", "A: b\n\n");
+        ada.imap("RENAME Sent Out");
         assertPushed(bob, "Mailbox");
         ada.imap("SELECT INBOX", "MOVE 1 a/b");
         assertPushed(bob, "Mailbox", "Thread", "Email", "EmailDelivery");

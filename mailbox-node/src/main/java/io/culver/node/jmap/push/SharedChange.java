@@ -7,43 +7,75 @@ import io.culver.model.AccessControlList;
 import io.culver.model.Actor;
 import io.culver.model.MailboxId;
 import io.culver.model.Right;
+import io.culver.model.Rights;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * A type whose state has changed for some guests.
  *
- * @param acl of the changed mailbox; absent if the change is the guest's own
+ * @param mailbox absent if the change is the guest's own
  */
-record SharedChange(String type, Optional<AccessControlList> acl) {
+record SharedChange(String type, Optional<OfMailbox> mailbox) {
     static final String MAILBOX = "Mailbox";
     private static final String DELIVERY = "EmailDelivery";
+
+    /** What an entry has done to one mailbox. One that does not exist gives no rights. */
+    record OfMailbox(
+            AccessControlList before,
+            AccessControlList after,
+            boolean isRenamed,
+            boolean isModified) {
+        static OfMailbox of(LogReceiver.Decided entry, MailboxId id) {
+            Optional<MailboxState> before = entry.before().mailbox(id);
+            Optional<MailboxState> after = entry.after().mailbox(id);
+            return new OfMailbox(
+                    before.map(MailboxState::acl).orElse(AccessControlList.NONE),
+                    after.map(MailboxState::acl).orElse(AccessControlList.NONE),
+                    !before.map(MailboxState::name).equals(after.map(MailboxState::name)),
+                    !before.map(MailboxState::highestModSeq)
+                            .equals(after.map(MailboxState::highestModSeq)));
+        }
+
+        boolean concerns(Actor guest, String type) {
+            Rights had = shown(before.rightsOf(guest));
+            Rights has = shown(after.rightsOf(guest));
+            boolean reads = has.contains(Right.READ);
+            if (isModified && reads) {
+                return true;
+            }
+            if (type.equals(DELIVERY)) {
+                return reads && !had.contains(Right.READ);
+            }
+            boolean isListedAnew = !had.equals(has) || (isRenamed && !has.isEmpty());
+            return isListedAnew && (type.equals(MAILBOX) || reads || had.contains(Right.READ));
+        }
+
+        private static Rights shown(Rights rights) {
+            return rights.contains(Right.LOOKUP) ? rights : Rights.NONE;
+        }
+    }
 
     /** None for mailboxes that are not shared. */
     static Stream<SharedChange> of(LogReceiver.Decided entry) {
         Change change = entry.change();
-        Stream<MailboxState> changed =
-                change instanceof Change.MailboxesRenamed it
-                        ? entry.after().mailboxes().stream()
-                                .filter(each ->
-                                        each.name().equals(it.to())
-                                                || each.name().isBelow(it.to())
-                                                || it.to().isBelow(each.name()))
-                        : Stream.of(entry.before(), entry.after())
-                                .flatMap(state ->
-                                        change.mailboxes().stream()
-                                                .flatMap(it -> state.mailbox(it).stream()));
+        Stream<MailboxId> changed =
+                change instanceof Change.MailboxesRenamed
+                        ? entry.after().mailboxes().stream().map(MailboxState::id)
+                        : change.mailboxes().stream();
         return Stream.concat(
-                of(changed, MAILBOX, "Thread", "Email"),
-                of(target(change).flatMap(entry.after()::mailbox).stream(), DELIVERY));
+                of(entry, changed, MAILBOX, "Thread", "Email"),
+                of(entry, target(change).stream(), DELIVERY));
     }
 
-    private static Stream<SharedChange> of(Stream<MailboxState> mailboxes, String... types) {
+    private static Stream<SharedChange> of(
+            LogReceiver.Decided entry, Stream<MailboxId> mailboxes, String... types) {
         return mailboxes
-                .map(MailboxState::acl)
-                .filter(it -> !it.isEmpty())
+                .map(it -> OfMailbox.of(entry, it))
+                .filter(it -> !it.before.isEmpty() || !it.after.isEmpty())
                 .distinct()
-                .flatMap(acl -> Stream.of(types).map(it -> new SharedChange(it, Optional.of(acl))));
+                .map(Optional::of)
+                .flatMap(mailbox -> Stream.of(types).map(it -> new SharedChange(it, mailbox)));
     }
 
     /**
@@ -62,10 +94,6 @@ record SharedChange(String type, Optional<AccessControlList> acl) {
     }
 
     boolean concerns(Actor guest) {
-        return acl.map(it -> it.rightsOf(guest))
-                .map(it ->
-                        it.contains(Right.LOOKUP)
-                                && (type.equals(MAILBOX) || it.contains(Right.READ)))
-                .orElse(true);
+        return mailbox.map(it -> it.concerns(guest, type)).orElse(true);
     }
 }
