@@ -1,11 +1,14 @@
 package io.culver.proto;
 
+import io.culver.model.FiledMessage;
 import io.culver.model.NameForm;
+import io.culver.model.ThreadId;
 import io.culver.model.sieve.AccountNeeds;
 import io.culver.model.sieve.FilterOffer;
 import io.culver.model.sieve.FilteredAccount;
 import io.culver.model.sieve.GlobalScripts;
 import io.culver.proto.mailbox.v1.AccountFilter;
+import io.culver.proto.mailbox.v1.FiledEmail;
 import io.culver.proto.mailbox.v1.KnownGlobalScripts;
 import java.util.Optional;
 import java.util.Set;
@@ -67,5 +70,23 @@ public final class FilterCodec {
                 message.getVersion(),
                 message.getNeedsFilter(),
                 new AccountNeeds(message.getNeedsMailboxes(), message.getNeedsIncluded()));
+    }
+
+    public static FiledEmail encode(FiledMessage it) {
+        return FiledEmail.newBuilder()
+                .setEmailId(it.email().value())
+                .setThreadId(it.thread().value())
+                .setInternalDate(InternalDateCodec.encode(it.internalDate()))
+                .build();
+    }
+
+    public static Optional<FiledMessage> decode(FiledEmail it) {
+        return it.getEmailId() == 0
+                ? Optional.empty()
+                : Optional.of(
+                        new FiledMessage(
+                                NumberCodec.emailId(it.getEmailId()),
+                                new ThreadId(it.getThreadId()),
+                                InternalDateCodec.decode(it.getInternalDate())));
     }
 }

@@ -13,6 +13,7 @@ import io.culver.lmtp.store.ShortContent;
 import io.culver.mime.MimeLimits;
 import io.culver.mime.ParsedMessage;
 import io.culver.model.AccountId;
+import io.culver.model.FiledMessage;
 import io.culver.model.Flags;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -52,6 +53,9 @@ final class RecipientActions {
     /** By address: the relay gets the same one for the offer and for the redirect. */
     private final Map<String, Relay.Forward> forwards = new HashMap<>();
 
+    /** By the edited header: copies with the same octets are one email. */
+    private final Map<Optional<RawText>, FiledMessage> filed = new HashMap<>();
+
     private boolean hasStored;
 
     RecipientActions(
@@ -81,7 +85,9 @@ final class RecipientActions {
     /** If the message is already in this mailbox, nothing changes. */
     void store(MailboxName mailbox, Flags flags, Optional<RawText> header) {
         Content content = header.map(this::edited).orElse(mail.message());
-        store.store(account(), mailbox, flags, id(mailbox), content);
+        Optional<FiledMessage> original = Optional.ofNullable(filed.get(header));
+        store.store(account(), mailbox, flags, id(mailbox), content, original)
+                .ifPresent(it -> filed.put(header, it));
         hasStored = true;
     }
 
@@ -174,7 +180,14 @@ final class RecipientActions {
     /** Stores a message to the user in INBOX. Simultaneous deliveries store one for each key. */
     void storeNotice(String key, byte[] notice) {
         OpId id = id(account() + " notice " + key);
-        store.store(account(), MailboxName.INBOX, Flags.NONE, id, new ShortContent(notice));
+        var _ =
+                store.store(
+                        account(),
+                        MailboxName.INBOX,
+                        Flags.NONE,
+                        id,
+                        new ShortContent(notice),
+                        Optional.empty());
     }
 
     void remember(Map<String, Duration> seen) {

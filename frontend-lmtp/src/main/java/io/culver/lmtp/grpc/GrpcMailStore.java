@@ -6,6 +6,7 @@ import io.culver.lmtp.store.DeliveryResult;
 import io.culver.lmtp.store.MailStore;
 import io.culver.lmtp.store.Recipient;
 import io.culver.model.AccountId;
+import io.culver.model.FiledMessage;
 import io.culver.model.Flags;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -27,6 +28,7 @@ import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
 import io.culver.proto.mailbox.v1.CreateRequest;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.FiledEmail;
 import io.culver.proto.mailbox.v1.FiltersGrpc;
 import io.culver.proto.mailbox.v1.FindRecipientRequest;
 import io.culver.proto.mailbox.v1.FindRecipientResponse;
@@ -104,9 +106,19 @@ public final class GrpcMailStore implements MailStore {
     }
 
     @Override
-    public void store(
-            AccountId account, MailboxName mailbox, Flags flags, OpId delivery, Content message) {
-        var _ = append(account, start(account, mailbox, delivery), flags, message);
+    public Optional<FiledMessage> store(
+            AccountId account,
+            MailboxName mailbox,
+            Flags flags,
+            OpId delivery,
+            Content message,
+            Optional<FiledMessage> original) {
+        var start =
+                start(account, mailbox, delivery)
+                        .setCopyOf(
+                                original.map(FilterCodec::encode)
+                                        .orElse(FiledEmail.getDefaultInstance()));
+        return FilterCodec.decode(append(account, start, flags, message).getFiled());
     }
 
     private static AppendRequest.Start.Builder start(

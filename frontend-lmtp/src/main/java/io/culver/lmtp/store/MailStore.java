@@ -1,6 +1,7 @@
 package io.culver.lmtp.store;
 
 import io.culver.model.AccountId;
+import io.culver.model.FiledMessage;
 import io.culver.model.Flags;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
@@ -32,8 +33,18 @@ public interface MailStore {
     /**
      * Adds a message to a mailbox, whether or not there is a script. Otherwise as {@link #deliver},
      * but also fails with {@code NO_SUCH_TARGET}.
+     *
+     * @param original the result of storing the same octets in another mailbox; both are then one
+     *     email
+     * @return absent if the node runs a version before 0.5, or the call was settled afterwards
      */
-    void store(AccountId account, MailboxName mailbox, Flags flags, OpId delivery, Content message);
+    Optional<FiledMessage> store(
+            AccountId account,
+            MailboxName mailbox,
+            Flags flags,
+            OpId delivery,
+            Content message,
+            Optional<FiledMessage> original);
 
     /**
      * Creates a mailbox and subscribes to it, unless it exists. Fails with {@code LIMIT}, {@code

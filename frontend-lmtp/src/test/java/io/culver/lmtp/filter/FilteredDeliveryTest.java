@@ -18,6 +18,7 @@ import io.culver.lmtp.store.MailStore;
 import io.culver.lmtp.store.Recipient;
 import io.culver.lmtp.store.ShortContent;
 import io.culver.model.AccountId;
+import io.culver.model.FiledMessage;
 import io.culver.model.Flags;
 import io.culver.model.ListedMailbox;
 import io.culver.model.LoginName;
@@ -139,8 +140,13 @@ class FilteredDeliveryTest {
         }
 
         @Override
-        public void store(
-                AccountId account, MailboxName mailbox, Flags flags, OpId id, Content message) {
+        public Optional<FiledMessage> store(
+                AccountId account,
+                MailboxName mailbox,
+                Flags flags,
+                OpId id,
+                Content message,
+                Optional<FiledMessage> original) {
             var text = new StringBuilder();
             message.read(piece -> text.append(new String(piece, StandardCharsets.UTF_8)));
             if (text.toString().equals(MAIL)) {
@@ -149,6 +155,7 @@ class FilteredDeliveryTest {
                 step("notice");
                 notices.add(text.toString());
             }
+            return Optional.empty();
         }
 
         @Override

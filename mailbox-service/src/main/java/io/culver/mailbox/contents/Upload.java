@@ -1,6 +1,7 @@
 package io.culver.mailbox.contents;
 
 import io.culver.mailbox.codec.meta.ContentBlob;
+import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
@@ -22,6 +23,7 @@ import io.culver.model.AppendResult;
 import io.culver.model.Attempt;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
+import io.culver.model.FiledMessage;
 import io.culver.model.Flags;
 import io.culver.model.InternalDate;
 import io.culver.model.MailError;
@@ -68,6 +70,10 @@ public final class Upload {
 
     private long contentsDigest;
     private boolean mayBeCommitted;
+    private Optional<FiledMessage> original = Optional.empty();
+
+    /** The messages of the request. Unlike {@link #messages}, they are never discarded. */
+    private List<NewMessage> listed = List.of();
 
     Upload(Services services, AccountUse use, Attempt attempt, RequestFactory request) {
         this.services = services;
@@ -177,8 +183,7 @@ public final class Upload {
         MessageMeta meta = ended.content.finish();
         chunks.add(ended.content.stored());
         incoming = null;
-        contentsDigest =
-                31 * contentsDigest + Long.parseUnsignedLong(meta.sha256().substring(0, 16), 16);
+        contentsDigest = 31 * contentsDigest + digestOf(meta);
         EmailId email = ended.email;
         messages.add(
                 new NewMessage(
@@ -202,7 +207,8 @@ public final class Upload {
      */
     public AppendResult commit() {
         AppendResult appended = commitSilently();
-        announce(appended.modSeq());
+        services.notifier.added(
+                account, listed.stream().map(NewMessage::email).toList(), appended.modSeq());
         return appended;
     }
 
@@ -228,9 +234,58 @@ public final class Upload {
         if (store().isEmpty()) {
             throw new MailException(MailError.INVALID, "No message to append");
         }
-        Request change = request.of(messages, contentsDigest);
+        listed = original.filter(this::hasSameOctets).map(this::replaceBy).orElse(messages);
+        Request change = request.of(listed, contentsDigest);
         mayBeCommitted = true;
         return execute(change);
+    }
+
+    /** Makes the only message a copy of one that was just filed, if it has the same octets. */
+    public void copy(FiledMessage filed) {
+        original = Optional.of(filed);
+    }
+
+    /** What a further copy of the committed message needs. */
+    public FiledMessage filed() {
+        NewMessage it = listed.getFirst();
+        return new FiledMessage(it.email(), it.thread(), it.internalDate());
+    }
+
+    /** So a caller who may only deliver cannot put other mail where they can read it. */
+    private boolean hasSameOctets(FiledMessage filed) {
+        if (actor instanceof Actor.Guest
+                || messages.size() > 1
+                || messages.getFirst().email().equals(filed.email())) {
+            return false;
+        }
+        return services
+                .store
+                .messages()
+                .get(account, List.of(filed.email()))
+                .found()
+                .values()
+                .stream()
+                .map(StoredMeta::decode)
+                .anyMatch(it ->
+                        digestOf(it) == contentsDigest
+                                && it.size().equals(messages.getFirst().size()));
+    }
+
+    private static long digestOf(MessageMeta meta) {
+        return Long.parseUnsignedLong(meta.sha256().substring(0, 16), 16);
+    }
+
+    private List<NewMessage> replaceBy(FiledMessage filed) {
+        NewMessage own = messages.getFirst();
+        discard();
+        return List.of(
+                new NewMessage(
+                        filed.email(),
+                        own.size(),
+                        own.flags(),
+                        filed.internalDate(),
+                        own.sentDate(),
+                        filed.thread()));
     }
 
     /** Finishes the contents, and returns their messages without adding them to a mailbox. */

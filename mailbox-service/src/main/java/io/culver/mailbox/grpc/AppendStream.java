@@ -99,6 +99,7 @@ final class AppendStream implements StreamObserver<AppendRequest> {
             current = begin(start);
             upload = current;
             first = start;
+            FilterCodec.decode(start.getCopyOf()).ifPresent(current::copy);
         }
         Optional<InternalDate> internalDate =
                 start.hasInternalDate()
@@ -164,6 +165,9 @@ final class AppendStream implements StreamObserver<AppendRequest> {
             AppendResult appended = upload().commit();
             isOver = true;
             var answer = ResultCodec.encode(appended).toBuilder();
+            if (first.hasCopyOf()) {
+                answer.setFiled(FilterCodec.encode(upload().filed()));
+            }
             new AttachedReads(access, first.getAccountId(), appended.modSeq())
                     .changes(first.getCatchUp())
                     .ifPresent(answer::setChanges);

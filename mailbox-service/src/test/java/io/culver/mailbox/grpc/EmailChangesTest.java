@@ -1,6 +1,7 @@
 package io.culver.mailbox.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -12,6 +13,7 @@ import io.culver.proto.mailbox.v1.AddEmailRequest;
 import io.culver.proto.mailbox.v1.EditMailboxesRequest;
 import io.culver.proto.mailbox.v1.EmailsChanged;
 import io.culver.proto.mailbox.v1.EmailsGrpc;
+import io.culver.proto.mailbox.v1.FiledEmail;
 import io.culver.proto.mailbox.v1.KnownState;
 import io.culver.proto.mailbox.v1.SetEmailsRequest;
 import java.io.IOException;
@@ -105,5 +107,24 @@ class EmailChangesTest {
                     var _ = at(second).set(seen.build());
                 }));
         assertEquals(1, first.open("INBOX").getStatus().getUnseen());
+    }
+
+    private FiledEmail file(String subject, FiledEmail original) throws Exception {
+        byte[] mail = RunningService.mail(subject);
+        var start = first.start("INBOX", mail.length, Flags.NONE).toBuilder();
+        start.getStartBuilder().setCopyOf(original);
+        var call = first.beginAppend();
+        assertTrue(call.write(start.build()) && call.write(RunningService.piece(mail)));
+        call.halfClose();
+        return Objects.requireNonNull(call.read()).getFiled();
+    }
+
+    @Test
+    void aFilterCopiesOnlyAnEmailWhoseOctetsItHas() throws Exception {
+        FiledEmail original = file("a", FiledEmail.getDefaultInstance());
+
+        assertEquals(original, file("a", original));
+        assertNotEquals(original.getEmailId(), file("b", original).getEmailId());
+        assertNotEquals(60, file("a", original.toBuilder().setEmailId(60).build()).getEmailId());
     }
 }
