@@ -6,6 +6,7 @@ import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.contents.DescribeContents;
+import io.culver.mailbox.contents.DuplicateContents;
 import io.culver.mailbox.contents.FetchRows;
 import io.culver.mailbox.contents.ReadContents;
 import io.culver.mailbox.contents.StoredGlobalScripts;
@@ -79,6 +80,7 @@ final class SimulatedMailboxNode implements AutoCloseable {
     private final AccountOwners owners;
     private final Store store;
     private final NewMailNotices notices;
+    private final DuplicateContents duplicates;
     private final Watches watches;
     private final Announcements announcements;
     private final Server server;
@@ -114,6 +116,17 @@ final class SimulatedMailboxNode implements AutoCloseable {
                                 settings.bounds(),
                                 settings.quota()),
                         settings.evicts() ? new DataSize(1) : HEAP);
+        duplicates =
+                new DuplicateContents(
+                        new ReadContents(
+                                store, threads, new DamagedContents(new SimpleMeterRegistry())),
+                        new AppendMessages(
+                                owners,
+                                store,
+                                notices,
+                                scheduler.clock(),
+                                scheduler.random(),
+                                threads));
         watches = new Watches(owners, threads, new SimpleMeterRegistry());
         peers.onMove(watches::nodesChanged);
         announcements = Announcements.begin(owners, peers, threads);
@@ -182,7 +195,7 @@ final class SimulatedMailboxNode implements AutoCloseable {
      * @param ids generates operation ids
      */
     RestoreMail pastMail(RandomGenerator ids) {
-        return new RestoreMail(owners, store.messages(), notices, ids);
+        return new RestoreMail(owners, store.messages(), duplicates::of, notices, ids);
     }
 
     AccountOwners owners() {

@@ -2,6 +2,8 @@ package io.culver.node.past;
 
 import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.contents.DuplicateContents;
+import io.culver.mailbox.contents.ReadContents;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.store.MessageStore;
@@ -67,8 +69,17 @@ public record PastTopic(
         AccountOwners owners = core.mail().owners();
         MessageStore messages = core.mail().store().messages();
         Groups groups = core.accounts().accounts().groups();
+        var reads =
+                new ReadContents(
+                        core.mail().store(), core.node().threads().calls(), core.mail().damages());
+        var duplicates = new DuplicateContents(reads, core.mail().appends());
         var restore =
-                new RestoreMail(owners, messages, core.mail().notices(), core.node().random());
+                new RestoreMail(
+                        owners,
+                        messages,
+                        duplicates::of,
+                        core.mail().notices(),
+                        core.node().random());
         var timelines = new Timelines(owners, core.mail().identifiers(), messages, restore);
         var undelivered =
                 new UndeliveredMail(

@@ -1,6 +1,7 @@
 package io.culver.node.past;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
@@ -228,9 +229,14 @@ class MissingMailTest {
                                 () -> other.set(restore.apply(RecoveryRun.QUIET).messages())));
 
         assertEquals(List.of(2501L, 0L), List.of(other.get(), slow.messages()));
+        List<NewMessage> copies = NewMessage.all(past.mailbox("Then/A").messages());
         assertEquals(
-                NewMessage.all(past.mailbox("A").messages()),
-                NewMessage.all(past.mailbox("Then/A").messages()));
+                NewMessage.all(past.mailbox("A").messages()).stream()
+                        .map(NewMessage::internalDate)
+                        .toList(),
+                copies.stream().map(NewMessage::internalDate).toList());
+        assertEquals(copies.getFirst(), copies.getLast());
+        assertTrue(copies.stream().allMatch(it -> it.email().value() > 4500));
         PastRig.assertRefused(MailError.ALREADY_EXISTS, () -> restore.apply(RecoveryRun.QUIET));
     }
 

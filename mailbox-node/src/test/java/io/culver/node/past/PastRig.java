@@ -256,9 +256,18 @@ final class PastRig {
     }
 
     static RestoreMail restoring(OwnerRig rig, AccountOwners node) {
+        // The rig's messages have no contents.
+        RestoreMail.Duplicates onlyIds =
+                (account, all) ->
+                        all.stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                NewMessage::email,
+                                                _ -> node.owner(account).newEmailIds(1)));
         return new RestoreMail(
                 node,
                 rig.store().messages(),
+                onlyIds,
                 new NewMailNotices((_, _) -> {}, Runnable::run),
                 rig.random());
     }

@@ -3,6 +3,7 @@ package io.culver.node.past;
 import static io.culver.mailbox.domain.Story.uids;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -124,9 +125,25 @@ class RestoreMailTest {
         var restored = restore(then);
 
         assertEquals(List.of(new RestoreMail.Restored(new MailboxName("Restored/a"), 5)), restored);
-        assertEquals(before, messages(mailbox("Restored/a")));
+        List<NewMessage> after = messages(mailbox("Restored/a"));
+        assertEquals(before.subList(0, 4), after.subList(0, 4));
+        assertNotEquals(before.getLast().email(), after.getLast().email());
+        assertNotEquals(before.getLast().thread(), after.getLast().thread());
         assertEquals(1, mailbox("a").messages().count());
         assertEquals(UidSet.of(new Uid(1), new Uid(5)), mailbox("Restored/a").messages().uids());
+    }
+
+    @Test
+    void completesAFolderThatAnEarlierVersionHasBegun() {
+        fill("a", 3);
+        Instant then = clock.instant();
+        clock.advance(Duration.ofHours(1));
+        rig.create(owner(), "Restored/a");
+        execute(
+                new Request.CopyMessages(
+                        mailbox("a").id(), uids(1, 1), new MailboxName("Restored/a")));
+
+        assertEquals(2, restore(then).getFirst().messages());
     }
 
     /** The restored mailbox is private. Moved back, its messages are as before for everybody. */

@@ -6,7 +6,6 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.SharingLimits;
 import io.culver.model.Actor;
 import io.culver.model.CopyResult;
-import io.culver.model.EmailId;
 import io.culver.model.ExpungeResult;
 import io.culver.model.Flag;
 import io.culver.model.FlagChange;
@@ -26,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -52,20 +52,24 @@ final class MessageDecisions {
     }
 
     Decision restore(Request.RestoreMessages request) {
-        Set<EmailId> missing = new HashSet<>();
-        request.messages().forEach(it -> missing.add(it.email()));
+        Function<NewMessage, Record> key =
+                request.scope() == Request.RestoreMessages.Scope.LIKE_IN_MAILBOX
+                        ? NewMessage::likeness
+                        : NewMessage::email;
+        Set<Record> missing = new HashSet<>();
+        request.messages().forEach(it -> missing.add(key.apply(it)));
         Collection<MailboxState> mailboxes =
                 switch (request.scope()) {
-                    case MAILBOX -> List.of(requireTarget(request.mailbox()));
+                    case MAILBOX, LIKE_IN_MAILBOX -> List.of(requireTarget(request.mailbox()));
                     case ACCOUNT -> state.mailboxes();
                 };
         for (MailboxState mailbox : mailboxes) {
-            for (SelectedRows it : mailbox.messages().select(Messages.ALL, request.planned())) {
-                it.rows().stream().forEach(row -> missing.remove(it.segment().email(row)));
-            }
+            NewMessage.stream(mailbox.messages().select(Messages.ALL, request.planned()))
+                    .map(key)
+                    .forEach(missing::remove);
         }
         List<NewMessage> rest =
-                request.messages().stream().filter(it -> missing.contains(it.email())).toList();
+                request.messages().stream().filter(it -> missing.contains(key.apply(it))).toList();
         return rest.isEmpty()
                 ? new Decision.Nothing(new Answer.Done(state.seq()))
                 : append(new Request.AppendMessages(request.mailbox(), rest));

@@ -65,4 +65,11 @@ public record NewMessage(
     public NewMessage withFlags(Flags others) {
         return new NewMessage(email, size, others, internalDate, sentDate, thread);
     }
+
+    /** What two runs of a restore give their duplicates of one message alike. */
+    public record Likeness(ThreadId thread, DataSize size, InternalDate internalDate) {}
+
+    public Likeness likeness() {
+        return new Likeness(thread, size, internalDate);
+    }
 }

@@ -121,6 +121,8 @@ public sealed interface Request {
         /** Where a restored message counts. */
         public enum Scope {
             MAILBOX,
+            /** In the mailbox, also under another email id. See {@link NewMessage.Likeness} */
+            LIKE_IN_MAILBOX,
             ACCOUNT
         }
 

@@ -1,24 +1,34 @@
 package io.culver.standalone.http;
 
 import static io.culver.standalone.http.JmapUser.texts;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
 import io.culver.node.api.StoredFile;
+import io.culver.node.past.RestoreMailboxes;
 import io.culver.node.transfer.PackAccount;
 import io.culver.node.transfer.UnpackAccount;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.FakeRspamd;
+import io.culver.testkit.net.LmtpClient;
 import java.io.IOException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +41,10 @@ class JmapTogetherTest extends JmapFixture {
         return Map.of(
                 "culver.spam.rspamd",
                 rspamd.start().address().toString(),
+                "culver.lmtp.enabled",
+                true,
+                "culver.lmtp.port",
+                0,
                 "culver.jmap.url",
                 "https://jmap.example.org",
                 "culver.store",
@@ -81,6 +95,90 @@ class JmapTogetherTest extends JmapFixture {
         assertEquals(
                 List.of(id),
                 texts(ada.call("Email/changes", "sinceState: '" + state + "'").path("created")));
+    }
+
+    @Test
+    void aGuestGetsNoEventForHiddenMail() {
+        JmapUser bob = JmapUser.add(api, root).in(ada);
+        ada.imap("SETACL Archive " + bob.name() + " lr");
+        var _ = bob.session();
+        String before = bob.state();
+        var request = bob.request("/jmap/events?closeafter=state&types=Email");
+        try (Stream<String> lines = api.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
+            ada.append("INBOX", "A: b\n\n");
+            ada.imap("SELECT INBOX", "STORE 1 FLAGS a", "CREATE private");
+            assertEquals(before, bob.state());
+            ada.append("Archive", "A: b\n\n");
+
+            assertTrue(lines.toList().toString().contains(bob.state()));
+        }
+    }
+
+    private List<String> emailsIn(String mailbox) {
+        return texts(
+                ada.call("Email/query", "filter: {inMailbox: '" + ada.id(mailbox) + "'}")
+                        .path("ids"));
+    }
+
+    @Test
+    void aRestoredFolderHasEmailsAndThreadsOfItsOwn() {
+        ada.imap("CREATE a", "CREATE b");
+        String first = ada.append("a", "Message-ID: <1@x>\n\n" + "a long line\n".repeat(30_000));
+        String second = ada.append("a", "References: <1@x>\n\nneedle\n");
+        ada.imap("SELECT a", "COPY 2 b");
+        var restore =
+                new RestoreMailboxes(
+                        new LoginName(ada.name()),
+                        Instant.now(),
+                        Optional.empty(),
+                        Optional.of(new MailboxName("Then")),
+                        false);
+        ada.imap("SELECT a", "STORE 1:2 +FLAGS \\Seen");
+        JsonNode live = ada.email(first, "properties: ['threadId', 'keywords', 'mailboxIds']");
+
+        var _ = api.run(restore);
+
+        ada.imap("RENAME Then/a a2", "RENAME Then/b b2");
+        List<String> copies = emailsIn("a2");
+        assertEquals(live, ada.email(first, "properties: ['threadId', 'keywords', 'mailboxIds']"));
+        assertTrue(copies.containsAll(emailsIn("b2")));
+        JsonNode thread = ada.email(copies.getFirst(), "properties: ['threadId', 'keywords', 'mailboxIds']").path("threadId");
+        assertEquals(
+                Set.copyOf(copies),
+                Set.copyOf(
+                        texts(
+                                ada.call("Thread/get", "ids: [" + thread + "]")
+                                        .at("/list/0/emailIds"))));
+        assertEquals(2, ada.call("Email/query", "filter: {body: 'needle'}").path("ids").size());
+        String fetch = "FETCH 1:2 (INTERNALDATE BODY.PEEK[])";
+        assertEquals(ada.imapResponse("EXAMINE a", fetch), ada.imapResponse("EXAMINE a2", fetch));
+
+        assertEquals("", ada.update("Email", copies.getFirst(), ada.into("b")));
+        assertEquals("", ada.destroy("Email", copies.getLast()));
+        assertEquals(Set.of(first, second), Set.copyOf(emailsIn("a")));
+    }
+
+    @Test
+    void whatAFilterFilesTwiceIsOneEmailUnlessItEditsTheHeader() throws IOException {
+        String script =
+                """
+                require ["fileinto", "editheader", "imap4flags"];
+                fileinto :flags "filed" "Archive"; keep; addheader "A" "b"; fileinto "Drafts";
+                """;
+        api.call(root, "sieve put", "account", ada.name(), "name", "own", "script", script).ok();
+        api.call(root, "sieve activate", "account", ada.name(), "name", "own").ok();
+        try (var mta = new LmtpClient(api.server.lmtp().orElseThrow().address())) {
+            mta.greet();
+            mta.deliver(ada.name(), "Subject: once\r\n\r\nText\r\n".getBytes(UTF_8));
+        }
+
+        assertEquals(emailsIn("INBOX"), emailsIn("Archive"));
+        assertNotEquals(emailsIn("INBOX").getFirst(), emailsIn("Drafts").getFirst());
+        String fetch = "FETCH 1 (THREADID INTERNALDATE BODY.PEEK[])";
+        assertEquals(
+                ada.imapResponse("EXAMINE INBOX", fetch),
+                ada.imapResponse("EXAMINE Archive", fetch));
+        assertEquals("* SEARCH", ada.imapResponse("EXAMINE INBOX", "SEARCH KEYWORD filed"));
     }
 
     /** RFC 9698 §3, §4; rule L13 */

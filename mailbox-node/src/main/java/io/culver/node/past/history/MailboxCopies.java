@@ -11,11 +11,9 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.UidSet;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +23,7 @@ import java.util.stream.Stream;
 final class MailboxCopies {
     private final AccountState now;
     private final MessageRestorer restorer;
+    private final SeparateEmails emails;
     private final List<Copy> copies = new ArrayList<>();
 
     /**
@@ -44,13 +43,20 @@ final class MailboxCopies {
     }
 
     /** Fails with {@code ALREADY_EXISTS} if another mailbox has a new name, or all is restored. */
-    MailboxCopies(List<MailboxState> sources, MailboxName into, MessageRestorer restorer) {
+    MailboxCopies(
+            List<MailboxState> sources,
+            MailboxName into,
+            MessageRestorer restorer,
+            RestoreMail.Duplicates duplicates) {
         this.restorer = restorer;
         now = restorer.owner().current();
+        var byTarget =
+                sources.stream().collect(Collectors.toMap(it -> below(into, it.name()), it -> it));
+        emails = new SeparateEmails(restorer.owner(), duplicates, into, byTarget);
         for (MailboxState past : sources) {
             MailboxName name = below(into, past.name());
             Optional<MailboxState> existing = now.mailbox(name);
-            if (existing.filter(it -> !isBeginning(it, past)).isPresent()) {
+            if (existing.filter(it -> !emails.adopt(now, it, past)).isPresent()) {
                 throw exists(name);
             }
             copies.add(new Copy(past, name, existing.map(it -> it.messages().count()).orElse(0L)));
@@ -72,19 +78,6 @@ final class MailboxCopies {
         return new MailException(
                 MailError.ALREADY_EXISTS,
                 "Mailbox " + name + " already exists: choose another folder");
-    }
-
-    /** Whether the mailbox has the first messages of the past one, and never had others. */
-    private static boolean isBeginning(MailboxState mailbox, MailboxState past) {
-        long count = mailbox.messages().count();
-        return mailbox.uidNext().value() == count + 1
-                && Arrays.equals(emails(mailbox).toArray(), emails(past).limit(count).toArray());
-    }
-
-    private static LongStream emails(MailboxState mailbox) {
-        return mailbox.messages().segments().stream()
-                .flatMapToLong(it ->
-                        IntStream.range(0, it.count()).mapToLong(row -> it.email(row).value()));
     }
 
     private boolean isWhole(Copy copy) {
@@ -116,7 +109,9 @@ final class MailboxCopies {
     private long restore(Copy copy) {
         restorer.create(copy.name(), Optional.empty());
         var _ = restorer.execute(PastSeen.setting(copy.name(), false)); // it may be inherited
-        UidSet own = restorer.fill(copy.name(), copy.rest(), now.seq());
+        UidSet own = restorer.fill(copy.name(), copy.rest(), now.seq(), emails);
+        AccountState filled = restorer.owner().cached();
+        filled.mailbox(copy.name()).ifPresent(it -> emails.adopt(filled, it, copy.past()));
         PastSeen.of(copy.past())
                 .ifPresent(seen -> {
                     UidSet all =

@@ -111,17 +111,21 @@ final class MessageRestorer {
      * As {@link #restore}, for a new mailbox that all runs fill in the same order. It may get one
      * content several times.
      */
-    UidSet fill(MailboxName mailbox, Stream<NewMessage> messages, ModSeq planned) {
+    UidSet fill(
+            MailboxName mailbox,
+            Stream<NewMessage> messages,
+            ModSeq planned,
+            SeparateEmails emails) {
         UidSet.Builder uids = UidSet.builder();
         var known = new AtomicReference<>(planned);
         messages.gather(Gatherers.windowFixed(RetentionLimits.RESTORED_AT_ONCE))
                 .forEach(batch -> {
                     advance(batch.size());
-                    var scope = Request.RestoreMessages.Scope.MAILBOX;
-                    for (var it :
-                            append(
-                                    new Request.RestoreMessages(
-                                            mailbox, batch, known.get(), scope))) {
+                    var scope = Request.RestoreMessages.Scope.LIKE_IN_MAILBOX;
+                    var request =
+                            new Request.RestoreMessages(
+                                    mailbox, emails.of(batch), known.get(), scope);
+                    for (var it : append(request)) {
                         uids.addAll(it.uids());
                         known.set(it.modSeq());
                     }

@@ -2,6 +2,7 @@ package io.culver.node.past.history;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.RetentionLimits;
@@ -15,14 +16,17 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
  * Restores mail from the past. Restored messages have new UIDs, but keep their content and email
- * id. A run that is repeated, or meets another one, restores nothing twice.
+ * id, except as in {@link SeparateEmails}. A run that is repeated, or meets another one, restores
+ * nothing twice.
  *
  * <p>All methods can fail with {@code CANNOT} if the past is not kept that long, and with {@code
  * OVER_QUOTA} or {@code LIMIT} before they change anything.
@@ -30,18 +34,26 @@ import java.util.random.RandomGenerator;
 public final class RestoreMail {
     private final AccountOwners owners;
     private final MessageStore metas;
+    private final Duplicates duplicates;
     private final NewMailNotices notifier;
     private final RandomGenerator random;
 
     public RestoreMail(
             AccountOwners owners,
             MessageStore metas,
+            Duplicates duplicates,
             NewMailNotices notifier,
             RandomGenerator random) {
         this.owners = owners;
         this.metas = metas;
+        this.duplicates = duplicates;
         this.notifier = notifier;
         this.random = random;
+    }
+
+    /** Stores contents again, and returns their new ids by the old ones. */
+    public interface Duplicates {
+        Map<EmailId, EmailId> of(AccountId account, Collection<NewMessage> messages);
     }
 
     /** A mailbox with the number of messages that were restored to it. */
@@ -81,7 +93,8 @@ public final class RestoreMail {
                 new MailboxCopies(
                         sources(then, mailbox),
                         into,
-                        new MessageRestorer(owner, time, run, random));
+                        new MessageRestorer(owner, time, run, random),
+                        duplicates);
         Recovered planned = copies.check();
         List<Request> scripts =
                 mailbox.isEmpty() ? PastScripts.requests(then, owner.current(), into) : List.of();
