@@ -114,7 +114,7 @@ class PastCommandsTest {
     }
 
     @Test
-    void restoredMailHasNewUidsAndTheSameEmailIds() {
+    void restoredMailHasNewUidsAndOnlyLostMailItsEmailId() {
         List<String> before = view("INBOX");
         String time = lastChange();
         expunge(3);
@@ -126,7 +126,9 @@ class PastCommandsTest {
         List<String> restored = view("Restored/INBOX");
         assertEquals(List.of("2", "3", "4"), all(UID, before));
         assertEquals(List.of("1", "2", "3"), all(UID, restored));
-        assertEquals(all(EMAIL_ID, before), all(EMAIL_ID, restored));
+        assertEquals(
+                List.of(all(EMAIL_ID, before).get(1)),
+                all(EMAIL_ID, restored).stream().filter(all(EMAIL_ID, before)::contains).toList());
         assertEquals(after, view("INBOX"));
 
         client.command("UID STORE 1 +FLAGS (\\Flagged)").orThrow();

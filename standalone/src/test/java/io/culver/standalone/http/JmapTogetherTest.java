@@ -142,7 +142,9 @@ class JmapTogetherTest extends JmapFixture {
         List<String> copies = emailsIn("a2");
         assertEquals(live, ada.email(first, "properties: ['threadId', 'keywords', 'mailboxIds']"));
         assertTrue(copies.containsAll(emailsIn("b2")));
-        JsonNode thread = ada.email(copies.getFirst(), "properties: ['threadId', 'keywords', 'mailboxIds']").path("threadId");
+        JsonNode thread =
+                ada.email(copies.getFirst(), "properties: ['threadId', 'keywords', 'mailboxIds']")
+                        .path("threadId");
         assertEquals(
                 Set.copyOf(copies),
                 Set.copyOf(
