@@ -116,17 +116,7 @@ final class SimulatedMailboxNode implements AutoCloseable {
                                 settings.bounds(),
                                 settings.quota()),
                         settings.evicts() ? new DataSize(1) : HEAP);
-        duplicates =
-                new DuplicateContents(
-                        new ReadContents(
-                                store, threads, new DamagedContents(new SimpleMeterRegistry())),
-                        new AppendMessages(
-                                owners,
-                                store,
-                                notices,
-                                scheduler.clock(),
-                                scheduler.random(),
-                                threads));
+        duplicates = duplicates(scheduler, threads);
         watches = new Watches(owners, threads, new SimpleMeterRegistry());
         peers.onMove(watches::nodesChanged);
         announcements = Announcements.begin(owners, peers, threads);
@@ -270,5 +260,12 @@ final class SimulatedMailboxNode implements AutoCloseable {
 
         @Override
         public void advance(AccountId account, ModSeq seq) {}
+    }
+
+    private DuplicateContents duplicates(Scheduler scheduler, ScheduledExecutorService threads) {
+        return new DuplicateContents(
+                new ReadContents(store, threads, new DamagedContents(new SimpleMeterRegistry())),
+                new AppendMessages(
+                        owners, store, notices, scheduler.clock(), scheduler.random(), threads));
     }
 }
