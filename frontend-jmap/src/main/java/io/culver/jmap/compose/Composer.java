@@ -5,6 +5,7 @@ import io.culver.jmap.core.Given;
 import io.culver.jmap.core.WrongProperties;
 import io.culver.jmap.message.HeaderName;
 import io.culver.mime.MimeLimits;
+import io.culver.model.PortableAddresses;
 import io.culver.model.email.SetError;
 import java.io.InputStream;
 import java.time.Instant;
@@ -49,7 +50,8 @@ public record Composer(
         wrong.check("bodyStructure", () -> header.addAll(root.header()));
         wrong.refuse();
         if (!header.has("message-id")) {
-            String from = email.json().at("/from/0/email").asText();
+            String from =
+                    PortableAddresses.withAsciiDomain(email.json().at("/from/0/email").asText());
             header.add(
                     "Message-ID",
                     "<"

@@ -168,7 +168,7 @@ final class NewBody {
         if (disposition.isPresent()
                 || (!fallback.isEmpty() && !header.has("content-disposition"))) {
             var field = new ContentDisposition(disposition.orElse(fallback), parameters);
-            header.add("Content-Disposition", field.toString());
+            header.add("Content-Disposition", ContinuedParameters.in(field.toString()));
         }
     }
 

@@ -3,6 +3,7 @@ package io.culver.jmap.compose;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.MethodError;
 import io.culver.jmap.message.HeaderName;
+import io.culver.model.PortableAddresses;
 import io.culver.model.sieve.MailLines;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
@@ -38,7 +39,10 @@ final class NewHeader {
                 (name.isAll() ? value.list() : List.of(value))
                         .stream()
                                 .map(it -> {
-                                    String lines = lines(name, it);
+                                    String lines =
+                                            name.form() == HeaderName.Form.RAW
+                                                    ? lines(name, it)
+                                                    : PortableAddresses.inField(lines(name, it));
                                     return it.json().isArray() && it.json().isEmpty() ? "" : lines;
                                 })
                                 .collect(Collectors.joining()));

@@ -19,7 +19,7 @@ record NewPart(NewHeader header, ContentType type, OctetWriter body) implements 
     private static final int PIECE = 57 * 1024;
 
     NewPart {
-        header.add("Content-Type", type.toString());
+        header.add("Content-Type", ContinuedParameters.in(type.toString()));
     }
 
     static NewPart text(NewHeader header, ContentType type, String text) {

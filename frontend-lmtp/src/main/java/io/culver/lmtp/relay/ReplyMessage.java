@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.PortableAddresses;
 import io.culver.model.sieve.MailLines;
 import jakarta.activation.DataHandler;
 import jakarta.mail.MessagingException;
@@ -66,14 +67,14 @@ final class ReplyMessage {
     }
 
     private static String header(AutomaticReply reply, Instant now) {
-        String from = SmtpAddresses.withAsciiDomain(reply.from());
+        String from = PortableAddresses.withAsciiDomain(reply.from());
         List<String> thread = reply.references();
         UUID id = UUID.nameUUIDFromBytes((now + " " + reply).getBytes(UTF_8));
         String domain =
                 from.contains("@") ? from.substring(from.lastIndexOf('@') + 1) : "culver.invalid";
         return "Message-ID: <%s@%s>\r\n".formatted(id, domain)
                 + MailLines.addressField("From", reply.fromName(), from)
-                + MailLines.addressField("To", "", SmtpAddresses.withAsciiDomain(reply.to()))
+                + MailLines.addressField("To", "", PortableAddresses.withAsciiDomain(reply.to()))
                 + MailLines.field("Subject", reply.subject())
                 + MailLines.field("Auto-Submitted", "auto-replied")
                 + (thread.isEmpty()

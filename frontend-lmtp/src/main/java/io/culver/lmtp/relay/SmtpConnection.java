@@ -2,6 +2,7 @@ package io.culver.lmtp.relay;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.PortableAddresses;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.URLName;
@@ -110,19 +111,19 @@ final class SmtpConnection extends SMTPTransport {
     /** The first half of {@link #begin}. */
     synchronized void from(
             String sender, List<String> recipients, boolean isEightBit, boolean hasUtf8Header) {
-        String from = SmtpAddresses.withAsciiDomain(sender);
+        String from = PortableAddresses.withAsciiDomain(sender);
         String to =
                 recipients.stream()
-                        .map(SmtpAddresses::withAsciiDomain)
-                        .filter(it -> !SmtpAddresses.isAscii(it))
+                        .map(PortableAddresses::withAsciiDomain)
+                        .filter(it -> !PortableAddresses.isAscii(it))
                         .findFirst()
                         .orElse("");
-        boolean needsUtf8 = !SmtpAddresses.isAscii(from + to);
+        boolean needsUtf8 = !PortableAddresses.isAscii(from + to);
         if (needsUtf8 && !supportsExtension("SMTPUTF8")) {
             throw new MailException(
                     MailError.CANNOT,
                     "The relay does not offer SMTPUTF8, which the address %s needs"
-                            .formatted(SmtpAddresses.isAscii(to) ? from : to));
+                            .formatted(PortableAddresses.isAscii(to) ? from : to));
         }
         if (isInTransaction) {
             command("RSET");
@@ -138,7 +139,15 @@ final class SmtpConnection extends SMTPTransport {
     }
 
     synchronized void to(String recipient) {
-        command("RCPT TO:<%s>".formatted(SmtpAddresses.withAsciiDomain(recipient)));
+        command("RCPT TO:<%s>".formatted(PortableAddresses.withAsciiDomain(recipient)));
+    }
+
+    /**
+     * Whether the last reply defers only its recipient, as for a domain that is not found, or a
+     * full mailbox. RFC 5321 §4.2.2
+     */
+    synchronized boolean hasDeferredRecipient() {
+        return refusal.startsWith("450") || refusal.startsWith("452");
     }
 
     private void command(String line) {

@@ -2,6 +2,7 @@ package io.culver.lmtp.relay;
 
 import io.culver.lmtp.store.Content;
 import io.culver.lmtp.store.ShortContent;
+import io.culver.model.PortableAddresses;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -68,8 +69,8 @@ public final class SmtpRelay implements Relay {
         @Override
         public void reply(AutomaticReply reply) {
             var message = new ShortContent(ReplyMessage.of(reply, clock.instant()));
-            String from = SmtpAddresses.withAsciiDomain(reply.from());
-            forward(new Forward("", reply.to(), message, !SmtpAddresses.isAscii(from)));
+            String from = PortableAddresses.withAsciiDomain(reply.from());
+            forward(new Forward("", reply.to(), message, !PortableAddresses.isAscii(from)));
         }
 
         @Override

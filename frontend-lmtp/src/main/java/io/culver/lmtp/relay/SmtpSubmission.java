@@ -39,7 +39,11 @@ public record SmtpSubmission(InetSocketAddress server) implements SubmissionRela
                 try {
                     smtp.to(it);
                 } catch (MailException failure) {
-                    refused.put(it, reason(failure));
+                    refused.put(
+                            it,
+                            smtp.hasDeferredRecipient()
+                                    ? "A later attempt may succeed. " + failure.getMessage()
+                                    : reason(failure));
                 }
             }
             if (!refused.isEmpty()) {

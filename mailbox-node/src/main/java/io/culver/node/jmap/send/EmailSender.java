@@ -121,7 +121,7 @@ public record EmailSender(
                 checked(
                         given.orElseGet(() -> new MailEnvelope(identity, header.recipients())),
                         own);
-        RawText fields = header.withoutBcc();
+        RawText fields = header.forRelay();
         var body = new Span(header.length(), size - header.length());
         Instant now = clock.instant();
         counts.add(account, envelope.recipients().size(), now);

@@ -1,11 +1,14 @@
 package io.culver.node.jmap.send;
 
 import io.culver.mime.AddressList;
+import io.culver.mime.Charsets;
 import io.culver.mime.HeaderBlock;
 import io.culver.mime.HeaderField;
 import io.culver.model.Address;
+import io.culver.model.PortableAddresses;
 import io.culver.model.RawText;
 import io.culver.model.email.SetError;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -109,12 +112,20 @@ final class OutgoingHeader {
         return Stream.of("To", "Cc", "Bcc").flatMap(it -> addresses(it).stream()).toList();
     }
 
-    /** RFC 8621 §7.5 */
-    RawText withoutBcc() {
+    /** Programs that import their mail write its header themselves. */
+    private static String portable(String field) {
+        return Charsets.decodeStrictly(new RawText(field).toBytes(), "UTF-8")
+                .map(PortableAddresses::inField)
+                .map(it -> RawText.of(it.getBytes(StandardCharsets.UTF_8)).octets())
+                .orElse(field);
+    }
+
+    /** Without Bcc, and with A-labels. RFC 8621 §7.5 */
+    RawText forRelay() {
         return new RawText(
                 fields.stream()
                         .filter(it -> !isNamed(it, "Bcc") && !isNamed(it, "Resent-Bcc"))
-                        .map(it -> it.replace("\n", "\r\n") + "\r\n")
+                        .map(it -> portable(it).replace("\n", "\r\n") + "\r\n")
                         .collect(Collectors.joining()));
     }
 }
