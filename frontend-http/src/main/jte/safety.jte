@@ -2,6 +2,7 @@
 @import io.culver.http.console.page.Devices
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
+@import io.culver.model.LoginName
 @import io.culver.node.login.ListAppPasswords
 @import io.culver.node.login.ListLogins
 @import io.culver.node.login.ListSessions
@@ -9,6 +10,7 @@
 @import io.culver.node.login.RevokeAppPassword
 @import io.culver.node.login.ShowDemands
 @import io.culver.node.login.ShowSecondFactor
+@import io.culver.node.mailbox.ChangeSender
 @import io.culver.node.mailbox.Share
 @import io.culver.node.mailbox.ShareMailbox
 @import io.culver.node.past.Consent
@@ -27,6 +29,7 @@
 @param AccessTrail.Steps trail
 @param List<Devices.Entry> devices
 @param List<Share> shares = List.of()
+@param List<LoginName> senders = List.of()
 @param Consent consent = null
 @param ShowDemands.Shown demands = null
 @param ListRules.Listed filters = null
@@ -72,6 +75,10 @@
                         v.action("/safety/stop-script"), null, v.may(DeactivateScript.class), "safety.stop-script")
                 @endif
             @endif
+            @for(var it : senders)
+                @template.part.removable(v, t.say("sharing.sender", it),
+                    v.action("/safety/remove-sender", "sender", it), it.value(), v.may(ChangeSender.class))
+            @endfor
             @for(var it : shares)
                 @if(!it.negative())
                     @template.part.removable(v, t.say("history.shared", it.mailbox(), sentences.grantee(it.user(), it.group())),

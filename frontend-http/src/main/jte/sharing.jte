@@ -3,6 +3,7 @@
 @import io.culver.http.console.page.SharingPage
 @import io.culver.http.console.text.Words
 @import io.culver.model.MailboxName
+@import io.culver.node.mailbox.ChangeSender
 @import io.culver.node.mailbox.ListShares
 @import io.culver.node.mailbox.ShareMailbox
 @import java.util.List
@@ -15,6 +16,10 @@
 @template.part.page(v, title = "sharing.title", content = @`
     @template.part.card(v, "sharing.given", content = @`
         <ul class="list-group list-group-flush">
+            @for(var it : shares.senders())
+                @template.part.removable(v, t.say("sharing.sender", it),
+                    v.action("/sharing/remove-sender", "sender", it), it.value(), v.may(ChangeSender.class))
+            @endfor
             @for(var it : shares.given())
                 <li class="list-group-item entry">
                     <div>
@@ -28,7 +33,7 @@
                 </li>
             @endfor
         </ul>
-        @if(shares.given().isEmpty() && !v.form().has("after"))
+        @if(shares.given().isEmpty() && shares.senders().isEmpty() && !v.form().has("after"))
             @template.part.empty(v, "sharing.none")
         @endif
     `)
@@ -60,5 +65,6 @@
                 <button class="btn btn-primary">${t.text("sharing.submit")}</button>
             </form>
         `)
+        <p><a class="btn btn-outline-primary" href="${v.link("/sharing/sender")}">${t.text("sharing.sender.add")}</a></p>
     @endif
 `)

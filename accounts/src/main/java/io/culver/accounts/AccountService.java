@@ -152,6 +152,7 @@ public final class AccountService implements AutoCloseable {
     private void connect() {
         accounts.onAccessChange(this::accessChanged);
         accounts.names().guard(caches.addresses()::requireFree);
+        accounts.names().onLoss((before, _) -> revoked.endCached(before.account()));
         authenticator.refuse(caches::isSuspended);
         grants.refuse(caches::isSuspended);
     }

@@ -60,6 +60,7 @@ final class Capabilities {
         all.put(MailMethods.CAPABILITY, bound(MailMethods.METHODS, request::call));
         personal(request.login())
                 .forEach((name, methods) -> all.put(name, bound(methods, request::ownCall)));
+        all.replace(Submissions.CAPABILITY, bound(Submissions.METHODS, request::sendingCall));
         return all;
     }
 

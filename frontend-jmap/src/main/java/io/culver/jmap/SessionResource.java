@@ -84,6 +84,18 @@ final class SessionResource {
                             .putObject(name);
             if (name.equals(Submissions.CAPABILITY)) {
                 details.put("maxDelayedSend", 0).putObject("submissionExtensions");
+                addToDelegated(session, login, details);
+            }
+        }
+    }
+
+    private static void addToDelegated(
+            ObjectNode session, SharedLogin login, ObjectNode submission) {
+        for (var account : session.path("accounts").properties()) {
+            if (login.sendsFor(account.getKey()).isPresent()) {
+                account.getValue()
+                        .withObjectProperty("accountCapabilities")
+                        .set(Submissions.CAPABILITY, submission);
             }
         }
     }

@@ -103,7 +103,9 @@ public final class MailboxNode implements AutoCloseable {
                                             it.history.trail())),
                     topic(GroupTopic.COMMANDS, it -> it.groups),
                     topic(LoginTopic.COMMANDS, it -> LoginTopic.of(it.core, it.access)),
-                    topic(MailboxTopic.COMMANDS, it -> MailboxTopic.of(it.core, it.access)),
+                    topic(
+                            MailboxTopic.COMMANDS,
+                            it -> MailboxTopic.of(it.core, it.access, it.history.trail())),
                     topic(SieveTopic.COMMANDS, MailboxNode::newSieveTopic),
                     topic(
                             UpkeepTopic.COMMANDS,

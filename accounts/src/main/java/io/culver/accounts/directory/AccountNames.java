@@ -10,7 +10,9 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Release;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -25,6 +27,8 @@ public final class AccountNames {
     private final BiConsumer<Release, String> requireUpgraded;
 
     private volatile Consumer<LoginName> requireFree = _ -> {};
+    private final List<BiConsumer<DirectoryEntry, DirectoryEntry>> lossListeners =
+            new CopyOnWriteArrayList<>();
 
     /** For those who add no alias. */
     AccountNames(AccountDirectory directory) {
@@ -39,6 +43,14 @@ public final class AccountNames {
     /** Sets what refuses a name that an operator gives, although no account has it. */
     public void guard(Consumer<LoginName> guard) {
         requireFree = guard;
+    }
+
+    /**
+     * The listener gets an account before and after this node has renamed it, or removed an alias.
+     * It must not fail.
+     */
+    public void onLoss(BiConsumer<DirectoryEntry, DirectoryEntry> listener) {
+        lossListeners.add(listener);
     }
 
     public DirectoryEntry entry(LoginName name) {
@@ -125,8 +137,13 @@ public final class AccountNames {
     AccountId change(LoginName login, UnaryOperator<DirectoryEntry> change) {
         for (int attempt = 0; attempt < AccountLimits.LOST_RACES; attempt++) {
             DirectoryEntry entry = entry(login);
-            switch (directory.replace(entry, change.apply(entry))) {
+            DirectoryEntry next = change.apply(entry);
+            switch (directory.replace(entry, next)) {
                 case DONE -> {
+                    if (!next.login().equals(entry.login())
+                            || !next.names().containsAll(entry.names())) {
+                        lossListeners.forEach(it -> it.accept(entry, next));
+                    }
                     return entry.account();
                 }
                 case CHANGED -> {}

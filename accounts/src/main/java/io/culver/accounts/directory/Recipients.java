@@ -32,6 +32,7 @@ public final class Recipients {
     private final RecipientLookups lookups;
     private final GroupMembers members;
     private final Routes routes;
+    private final SenderRule senderRule;
     private volatile BooleanSupplier mayLackAccounts = () -> false;
 
     /** What decides about an address besides the accounts. */
@@ -61,6 +62,16 @@ public final class Recipients {
         this.forms = forms;
         this.sources = sources;
         this.lookups = new RecipientLookups(clock);
+        this.senderRule = new SenderRule(this, routes::isSuspended);
+    }
+
+    public SenderRule senderRule() {
+        return senderRule;
+    }
+
+    /** The account that has this name, with or without its detail. */
+    Optional<Recipient> named(LoginName address) {
+        return find(address, directory::findQuickly);
     }
 
     /** Sets when another site may have accounts that this one lacks. */
@@ -95,7 +106,7 @@ public final class Recipients {
         if (NewNames.isCatchAll(address)) {
             return Optional.empty();
         }
-        Optional<Recipient> named = find(address, directory::findQuickly);
+        Optional<Recipient> named = named(address);
         if (named.isPresent()) {
             return named;
         }
@@ -120,7 +131,7 @@ public final class Recipients {
      */
     public List<LoginName> expand(LoginName address) {
         return routes.groupQuickly(withoutDetail(address).orElse(address))
-                .filter(_ -> find(address, directory::findQuickly).isEmpty())
+                .filter(_ -> named(address).isEmpty())
                 .map(group -> members.addresses(group, address))
                 .orElse(List.of());
     }

@@ -203,10 +203,17 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
         if (isSuspended && !request.getForLookup()) {
             throw new MailException(MailError.LIMIT, "The domain is suspended; try again later");
         }
+        var found = FindRecipientResponse.newBuilder();
+        if (request.getForSending()) {
+            recipients
+                    .senderRule()
+                    .senders(address, recipient)
+                    .values()
+                    .forEach(it -> found.addSenders(it.value()));
+        }
         Unary.answer(
                 response,
-                FindRecipientResponse.newBuilder()
-                        .setAccountId(IdCodec.encode(recipient.account()))
+                found.setAccountId(IdCodec.encode(recipient.account()))
                         .setDetail(recipient.detail())
                         .setUser(recipient.isCatchAll() ? "" : recipient.user().value())
                         .setIsCatchAll(recipient.isCatchAll())

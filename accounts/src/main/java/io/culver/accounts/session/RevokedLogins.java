@@ -4,8 +4,11 @@ import io.culver.accounts.directory.AccessChange;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.model.AccountId;
 import io.culver.model.login.Identity;
+import io.culver.model.login.OpenSession;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -37,6 +40,23 @@ public final class RevokedLogins implements AccessChange.Listener {
     /** Ends the sessions that logged in with a credential that is no longer valid. */
     public void revoked(AccountId account, String credential) {
         end(account, credential, SessionEndReason.CREDENTIAL_REVOKED);
+    }
+
+    /**
+     * Ends the logins that front ends keep for requests of HTTP, as each request is a new login for
+     * its client. Connections stay.
+     */
+    public void endCached(AccountId account) {
+        var all = new SessionFilter.OfAccount(account);
+        Queue<OpenSession> open = new ConcurrentLinkedQueue<>();
+        var _ = sessions.list(all, open::addAll);
+        open.removeIf(it -> !it.client().isOfHttp());
+        if (!open.isEmpty()) {
+            open.forEach(it ->
+                    sessions.end(new SessionFilter.Named(it.name()), SessionEndReason.EXPIRED));
+            // A front end responds to this after it has ended them.
+            var _ = sessions.list(all, _ -> {});
+        }
     }
 
     /** The listener gets each credential whose sessions have ended, or {@link SessionEnd#ALL}. */

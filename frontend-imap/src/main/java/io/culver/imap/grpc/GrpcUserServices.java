@@ -3,6 +3,7 @@ package io.culver.imap.grpc;
 import com.google.protobuf.ByteString;
 import io.culver.imap.store.OctetWriter;
 import io.culver.imap.store.UserServices;
+import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.email.MailEnvelope;
 import io.culver.model.email.Piecewise;
@@ -74,7 +75,10 @@ record GrpcUserServices(AccountCalls account) implements UserServices {
         return new UserServices.Offers(
                 it.getHasRelay(),
                 Optional.of(it.getPushKey()).filter(key -> !key.isEmpty()),
-                it.getSettingsHash());
+                it.getSettingsHash(),
+                it.getSendsForList().stream().map(IdCodec::accountId).toList(),
+                it.getNamesList(),
+                it.getHasLostName());
     }
 
     @Override
@@ -109,18 +113,31 @@ record GrpcUserServices(AccountCalls account) implements UserServices {
     }
 
     @Override
-    public List<String> addresses() {
-        return read(it -> it.addresses(user())).getAddressesList();
+    public List<String> addresses(AccountId in) {
+        var request = user().toBuilder();
+        if (!isOwn(in)) {
+            request.setSharedAccount(IdCodec.encode(in));
+        }
+        return read(it -> it.addresses(request.build())).getAddressesList();
+    }
+
+    private boolean isOwn(AccountId other) {
+        return IdCodec.encode(other).equals(account.id());
     }
 
     @Override
-    public MailEnvelope submit(EmailId email, String identity, Optional<MailEnvelope> envelope) {
+    public MailEnvelope submit(
+            AccountId in, EmailId email, String identity, Optional<MailEnvelope> envelope) {
         var request =
                 SubmitEmailRequest.newBuilder()
                         .setAccountId(account.id())
                         .setOpId(op())
-                        .setEmailId(email.value())
                         .setIdentity(identity);
+        if (isOwn(in)) {
+            request.setEmailId(email.value());
+        } else {
+            request.setSharedAccount(IdCodec.encode(in)).setSharedEmail(email.value());
+        }
         envelope.ifPresent(it -> request.setEnvelope(JmapUserCodec.encode(it)));
         SubmitEmailResponse it = once(() -> stub(SUBMISSION).submit(request.build()));
         if (it.hasRefusal()) {

@@ -1,5 +1,6 @@
 package io.culver.imap.store;
 
+import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.email.MailEnvelope;
 import io.culver.model.email.PushSubscription;
@@ -15,8 +16,25 @@ public interface UserServices {
      * What depends on the settings of the mailbox nodes.
      *
      * @param settingsHash changes with the account's names and its standard quota
+     * @param sendsFor the other accounts under whose addresses the user may send
+     * @param names those of the account; none from a node of version 0.4
+     * @param hasLostName whether the name of the login no longer leads to its account
      */
-    record Offers(boolean hasRelay, Optional<String> pushKey, String settingsHash) {}
+    record Offers(
+            boolean hasRelay,
+            Optional<String> pushKey,
+            String settingsHash,
+            List<AccountId> sendsFor,
+            List<String> names,
+            boolean hasLostName) {
+        public static final Offers NONE =
+                new Offers(false, Optional.empty(), "", List.of(), List.of(), false);
+
+        /** Whether a name has stopped leading to the account since earlier offers. */
+        public boolean lacksNameOf(Offers earlier) {
+            return hasLostName || (!names.isEmpty() && !names.containsAll(earlier.names));
+        }
+    }
 
     Offers offers();
 
@@ -26,11 +44,15 @@ public interface UserServices {
     /** Reading it fails with NO_SUCH_MESSAGE if there is no such upload. */
     InputStream openUpload(String key);
 
-    /** Those under which the user may send. */
-    List<String> addresses();
+    /**
+     * Those under which the user may send: all in their own account, and in another one those of
+     * that.
+     */
+    List<String> addresses(AccountId in);
 
     /** Is never retried. After OUTCOME_UNKNOWN, the mail may have left. */
-    MailEnvelope submit(EmailId email, String identity, Optional<MailEnvelope> envelope);
+    MailEnvelope submit(
+            AccountId in, EmailId email, String identity, Optional<MailEnvelope> envelope);
 
     UserScripts scripts();
 

@@ -6,6 +6,7 @@ import io.culver.imap.store.OpenLogin;
 import io.culver.imap.store.Subscription;
 import io.culver.imap.store.UserServices;
 import io.culver.jmap.core.JmapLimits;
+import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Right;
@@ -33,7 +34,7 @@ public final class SharedLogin {
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private volatile Instant used;
     private Map<String, Account> accounts = Map.of();
-    private UserServices.Offers offers = new UserServices.Offers(false, Optional.empty(), "");
+    private UserServices.Offers offers = UserServices.Offers.NONE;
 
     /** The shared accounts in which the user may change nothing. */
     private final Set<String> onlyReadable = new HashSet<>();
@@ -73,6 +74,19 @@ public final class SharedLogin {
         return offers;
     }
 
+    /** The account with this id, if it is another one for which the user may send. */
+    public Optional<AccountId> sendsFor(String id) {
+        return offers().sendsFor().stream().filter(it -> ObjectIds.of(it).equals(id)).findAny();
+    }
+
+    /** As {@link #use}, but first reads the account's names if that is due. */
+    boolean useForRequest() {
+        if (lasts()) {
+            var _ = offers();
+        }
+        return use();
+    }
+
     /** Finds new shares at once. */
     public synchronized void listAccounts() {
         Map<String, Account> all = new LinkedHashMap<>();
@@ -81,7 +95,11 @@ public final class SharedLogin {
                 .filter(this::readRights)
                 .sorted(Comparator.comparing(SharedLogin::idOf))
                 .forEach(it -> all.putIfAbsent(idOf(it), it));
+        UserServices.Offers earlier = offers;
         offers = own().emails().user().offers();
+        if (offers.lacksNameOf(earlier)) {
+            revoke(); // the node's request to end this login was lost
+        }
         accounts = all;
         onlyReadable.retainAll(all.keySet());
         listed = clock.instant();

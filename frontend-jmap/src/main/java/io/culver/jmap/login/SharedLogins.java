@@ -82,7 +82,7 @@ public final class SharedLogins implements AutoCloseable {
         SharedLogin login;
         synchronized (turns.get(digest)) {
             login = open.get(digest);
-            if (login == null || !login.use()) {
+            if (login == null || !login.useForRequest()) {
                 if (login != null) {
                     drop(digest, login);
                 }

@@ -10,6 +10,7 @@ import io.culver.jmap.core.RequestRooms;
 import io.culver.jmap.login.SharedLogin;
 import io.culver.jmap.message.Blobs;
 import io.culver.model.sieve.ScriptLanguage;
+import io.culver.model.AccountId;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -35,6 +36,9 @@ public final class ApiRequest {
     private final GuestSubscriptions subscriptions;
     private final CallChain chain = new CallChain();
     private final Map<String, AccountEmails> used = new HashMap<>();
+
+    /** Kept, as the offers can change in the middle of a call. */
+    private final Map<String, AccountId> sending = new HashMap<>();
 
     public ApiRequest(Server server, SharedLogin login, RequestRooms.Room room) {
         this.server = server;
@@ -99,5 +103,19 @@ public final class ApiRequest {
                     "accountNotSupportedByMethod", "Only the user's own account has this type");
         }
         return call;
+    }
+
+    /** For the capability for submission, which a shared account has for its delegates. */
+    public MailCall sendingCall(Given arguments) {
+        return sendingAccount(arguments).equals(login.own().id())
+                ? ownCall(arguments)
+                : call(arguments);
+    }
+
+    /** The account of a {@link #sendingCall}. */
+    public AccountId sendingAccount(Given arguments) {
+        return sending.computeIfAbsent(
+                arguments.get("accountId").text(),
+                id -> login.sendsFor(id).orElse(login.own().id()));
     }
 }

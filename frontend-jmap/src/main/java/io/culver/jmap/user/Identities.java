@@ -12,6 +12,7 @@ import io.culver.jmap.core.RequestError;
 import io.culver.jmap.core.SetCall;
 import io.culver.jmap.core.WrongProperties;
 import io.culver.jmap.mail.MailCall;
+import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.model.email.HashedState;
 import io.culver.model.email.SenderIdentity;
@@ -28,10 +29,15 @@ public final class Identities {
     private final List<String> addresses;
     private final Map<String, SenderIdentity> all;
 
-    /** Reads them. */
+    /** Reads all of a user. */
     public Identities(Account account) {
+        this(account, account.id());
+    }
+
+    /** Reads those for one of the user's accounts. What they set is always stored in their own. */
+    Identities(Account account, AccountId in) {
         this.account = account;
-        addresses = account.emails().user().addresses();
+        addresses = account.emails().user().addresses(in);
         all =
                 SenderIdentity.all(
                         addresses,

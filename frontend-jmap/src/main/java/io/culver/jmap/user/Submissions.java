@@ -54,7 +54,8 @@ public final class Submissions {
     private Submissions() {}
 
     private static Identities identities(MailCall call) {
-        return new Identities(call.request().login().own());
+        return new Identities(
+                call.request().login().own(), call.request().sendingAccount(call.arguments()));
     }
 
     private static FewObjects select(MailCall call) {
@@ -137,6 +138,7 @@ public final class Submissions {
             used =
                     request.user()
                             .submit(
+                                    request.sendingAccount(call.arguments()),
                                     email.orElseThrow().id(),
                                     identity.orElseThrow().path("email").asText(),
                                     envelope);

@@ -37,6 +37,7 @@ public final class GrpcOwners implements Owners {
                 FindRecipientRequest.newBuilder()
                         .setAddress(address.value())
                         .setForLookup(true)
+                        .setForSending(purpose == Owners.Purpose.SENDING)
                         .setForDelivery(purpose == Owners.Purpose.DELIVERY)
                         .build();
         try {
@@ -45,7 +46,7 @@ public final class GrpcOwners implements Owners {
             return Optional.of(
                     new Owners.Owner(
                             IdCodec.accountId(found.getAccountId()),
-                            found.getUser(),
+                            senders(found),
                             found.getIsCatchAll(),
                             found.getIsSuspended()));
         } catch (MailException refusal) {
@@ -54,6 +55,13 @@ public final class GrpcOwners implements Owners {
             }
             throw refusal;
         }
+    }
+
+    /** Nodes up to version 0.4 name only the account's own user. */
+    private static List<String> senders(FindRecipientResponse found) {
+        return found.getSendersCount() > 0 || found.getUser().isEmpty()
+                ? found.getSendersList()
+                : List.of(found.getUser());
     }
 
     /** No group gets an address while a node up to version 0.4 runs. */

@@ -17,6 +17,9 @@ public interface Owners {
     enum Purpose {
         /** Its mail bounces if nobody has it. So the lookup fails while accounts may be missing. */
         DELIVERY,
+
+        /** The MTA asks who may send under it. */
+        SENDING,
         /** The address may well be foreign, and its mail must not wait for that. */
         OTHER
     }
@@ -37,10 +40,12 @@ public interface Owners {
     /**
      * An account.
      *
-     * @param user its main login name; empty from nodes up to version 0.2
+     * @param senders the main login names of those who may send under the address; none from nodes
+     *     up to version 0.2
      * @param isCatchAll whether it only gets the mail, as the address is nobody's
      */
-    record Owner(AccountId account, String user, boolean isCatchAll, boolean isSuspended) {}
+    record Owner(
+            AccountId account, List<String> senders, boolean isCatchAll, boolean isSuspended) {}
 
     /** The addresses of the users behind a group's address; none for any other. */
     List<String> expand(LoginName address);

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Three tables with addresses as keys. {@code recipients} has all for which mail is accepted;
- * {@code senders} has the login name of the user who may send as each; {@code groups} has the
+ * {@code senders} has the login names of the users who may send as each; {@code groups} has the
  * addresses of the users behind that of a group.
  */
 final class Socketmap {
@@ -80,7 +80,7 @@ final class Socketmap {
         return switch (table) {
             case GROUPS -> members(address);
             case SENDERS ->
-                    owners.ownerOf(address, Owners.Purpose.OTHER).flatMap(Socketmap::sender);
+                    owners.ownerOf(address, Owners.Purpose.SENDING).flatMap(Socketmap::sender);
             default -> owners.ownerOf(address, Owners.Purpose.DELIVERY).map(_ -> address);
         };
     }
@@ -111,11 +111,13 @@ final class Socketmap {
         if (owner.isSuspended()) { // stops clients that have logged in to the MTA before
             throw new MailException(MailError.LIMIT, "The domain is suspended");
         }
-        if (owner.user().isEmpty()) {
+        if (owner.senders().isEmpty()) {
             throw new MailException(
                     MailError.UNAVAILABLE, "A mailbox node is of an earlier version");
         }
-        return Optional.of(owner.user()).filter(user -> !user.contains(","));
+        return owner.senders().stream()
+                .filter(it -> !it.contains(","))
+                .reduce((some, next) -> some + "," + next);
     }
 
     private String refusal(String reason) {

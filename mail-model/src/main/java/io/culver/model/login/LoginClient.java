@@ -22,4 +22,9 @@ public record LoginClient(
     public LoginClient sending() {
         return new LoginClient(address, mechanism, tls, program, true);
     }
+
+    /** Whether the credential comes with each request, by a scheme of HTTP. */
+    public boolean isOfHttp() {
+        return mechanism.equals("BASIC") || mechanism.equals("BEARER");
+    }
 }

@@ -25,6 +25,7 @@ import io.culver.node.jmap.push.PushedStates;
 import io.culver.node.jmap.push.RefusalLog;
 import io.culver.node.jmap.push.VapidKey;
 import io.culver.node.jmap.send.EmailSender;
+import io.culver.node.jmap.send.RenamedIdentities;
 import io.culver.node.jmap.send.SendingRights;
 import io.culver.node.jmap.send.SentCounts;
 import io.culver.node.sieve.RelaySetting;
@@ -53,15 +54,19 @@ public record JmapTopic(
         var uploads = new UploadedBlobs(files, registry, node.clock());
         var counts = new SentCounts(registry, relay.recipientsPerHour());
         NameForms forms = core.accounts().forms();
-        var rights =
-                new SendingRights(
-                        core.accounts().store().directory(), forms, core.accounts().appPasswords());
+        var rights = SendingRights.of(core.accounts());
+        rights.rule().delegateBy(rights.delegates()::users);
+        core.accounts()
+                .accounts()
+                .names()
+                .onLoss(new RenamedIdentities(rights, core.mail().owners())::follow);
         var sender =
                 new EmailSender(
                         relay.forUsers(),
                         rights,
                         counts,
                         core.mail().owners(),
+                        core.mail().identifiers().groups(),
                         new ReadContents(
                                 core.mail().store(), core.threads(), core.mail().damages()),
                         node.clock(),

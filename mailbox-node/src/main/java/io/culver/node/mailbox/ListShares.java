@@ -41,8 +41,16 @@ public record ListShares(
         @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
         implements Operation<MailboxTopic, ListShares.Listed>, Paged {
 
-    /** Pages have first all that is given, then all that is received. */
-    public record Listed(List<Share> given, List<Received> received, Optional<String> next) {}
+    /**
+     * Pages have first all that is given, then all that is received.
+     *
+     * @param senders who may send under the account's addresses; on the first page
+     */
+    public record Listed(
+            List<Share> given,
+            List<Received> received,
+            List<LoginName> senders,
+            Optional<String> next) {}
 
     /** A mailbox of another account, with the rights that all entries together give. */
     public record Received(LoginName owner, MailboxName mailbox, RightLetters rights) {}
@@ -80,6 +88,7 @@ public record ListShares(
         return new Listed(
                 only(Share.class, entries),
                 only(Received.class, entries),
+                after.isEmpty() ? on.topic().delegates().given(own.account()) : List.of(),
                 page.size() > size ? Optional.of(keys.getLast()) : Optional.empty());
     }
 
@@ -128,6 +137,7 @@ public record ListShares(
 
     @Override
     public void print(Listed listed, Output out) {
+        listed.senders().forEach(it -> out.line("%s may send as %s", it, account));
         listed.given()
                 .forEach(it -> out.line("%s: %s for %s", it.mailbox(), it.rights(), it.with()));
         listed.received()

@@ -9,6 +9,8 @@ import io.culver.node.access.AccessTopic;
 import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
+import io.culver.node.jmap.send.Delegates;
+import io.culver.node.trail.AccessTrail;
 import java.util.List;
 import java.util.Map;
 
@@ -18,11 +20,14 @@ public record MailboxTopic(
         AclIdentifiers identifiers,
         Access access,
         OwnPassword ownPassword,
-        GivenShares given)
+        GivenShares given,
+        Delegates delegates,
+        AccessTrail trail)
         implements Topic {
     public static final Commands<MailboxTopic> COMMANDS =
             new Commands<>(
                     List.of(
+                            ChangeSender.class,
                             CreateMailbox.class,
                             DeleteMailbox.class,
                             ListMailboxes.class,
@@ -36,14 +41,16 @@ public record MailboxTopic(
                             "mailbox",
                             "Lists, changes and shares mailboxes, and sets which one is for sent mail and the like."));
 
-    public static MailboxTopic of(MailboxService core, AccessTopic access) {
+    public static MailboxTopic of(MailboxService core, AccessTopic access, AccessTrail trail) {
 
         return new MailboxTopic(
                 core.mail().owners(),
                 core.mail().identifiers(),
                 access.access(),
                 access.ownPassword(),
-                givenShares(core));
+                givenShares(core),
+                Delegates.of(core.accounts()),
+                trail);
     }
 
     public static GivenShares givenShares(MailboxService core) {
@@ -57,5 +64,8 @@ public record MailboxTopic(
     @Override
     public void forget(AccountId account) {
         given.end(account);
+        if (!given.copy().isHeld()) { // a standby gets the rows from its primary
+            delegates.forget(account);
+        }
     }
 }

@@ -58,7 +58,9 @@ public final class AccessTrail {
         CONSENT_WITHDRAWN,
         MAIL_EXPORTED,
         ACCOUNT_COPIED,
-        OPENED_BY_OTHER;
+        OPENED_BY_OTHER,
+        SENDER_ADDED,
+        SENDER_REMOVED;
 
         /** The first release that knows this kind. */
         public Release since() {

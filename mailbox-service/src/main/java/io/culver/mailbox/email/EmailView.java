@@ -102,9 +102,7 @@ public final class EmailView {
     Optional<MailboxId> trash() {
         return readable.values().stream()
                 .filter(it ->
-                        use.actor() instanceof Actor.Owner
-                                && !it.name().isInbox()
-                                && it.use().equals(Optional.of(SpecialUse.TRASH)))
+                        !it.name().isInbox() && it.use().equals(Optional.of(SpecialUse.TRASH)))
                 .map(MailboxState::id)
                 .findFirst();
     }
@@ -112,7 +110,10 @@ public final class EmailView {
     /** In the order of their names. */
     List<EmailMailbox> mailboxes(Map<MailboxId, EmailMailbox.Counts> counts) {
         List<ListedMailbox> all =
-                permissions.list().stream().filter(it -> it.id().isPresent()).toList();
+                permissions.list().stream()
+                        .filter(it -> it.id().isPresent())
+                        .map(this::withUse)
+                        .toList();
         Map<MailboxName, MailboxId> ids =
                 all.stream()
                         .collect(
@@ -128,6 +129,19 @@ public final class EmailView {
                                 counts.getOrDefault(
                                         it.id().orElseThrow(), EmailMailbox.Counts.NONE)))
                 .toList();
+    }
+
+    /**
+     * IMAP hides special uses from guests, as it lists their own beside them. In JMAP, each account
+     * has its roles.
+     */
+    private ListedMailbox withUse(ListedMailbox it) {
+        return new ListedMailbox(
+                it.name(),
+                it.id(),
+                account.requireMailbox(it.name()).use(),
+                it.isSubscribed(),
+                it.rights());
     }
 
     /** The visible copies among some rows of a mailbox. */

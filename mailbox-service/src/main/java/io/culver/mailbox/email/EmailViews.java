@@ -137,10 +137,10 @@ public final class EmailViews {
     }
 
     /** An email of the account's own user, with all acknowledged changes. */
-    public static Optional<EmailRow> find(AccountOwner owner, EmailId email) {
+    public static Optional<EmailRow> find(AccountOwner owner, Actor actor, EmailId email) {
         IdSet ids = IdSet.of(LongStream.of(email.value()));
         NamedStates.Named present = owner.states().atLeast(owner.states().last().seq());
-        var view = new EmailView(AccountUse.own(owner.account()), present);
+        var view = new EmailView(new AccountUse(owner.account(), actor), present);
         return view.emails(segment -> segment.withEmails(ids)).stream().findAny();
     }
 

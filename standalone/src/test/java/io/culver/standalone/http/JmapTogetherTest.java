@@ -241,8 +241,8 @@ class JmapTogetherTest extends JmapFixture {
                                 "newName",
                                 "new" + ada.name())
                         .ok();
-        assertEquals("forbidden", ada.error("EmailSubmission/set", ""));
-        var renamed = new JmapUser(api, "new" + ada.name(), ada.account());
+        assertEquals(401, ada.post("{}").status());
+var renamed = new JmapUser(api, "new" + ada.name(), ada.account());
         assertEquals(
                 "forbiddenFrom",
                 renamed.tryCreate(

@@ -59,7 +59,8 @@ final class MarkedAccount {
         user = logIn(NAME);
         setUp();
         useImap();
-        useFilters();
+        call("mailbox sender", "account", NAME, "user", NEIGHBOUR);
+useFilters();
         useJmap(pushes);
         useConsole();
         raiseAlarm();

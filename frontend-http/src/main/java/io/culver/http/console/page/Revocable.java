@@ -11,6 +11,8 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Paged;
 import io.culver.node.login.ListAppPasswords;
 import io.culver.node.login.RevokeAppPassword;
+import io.culver.node.mailbox.ChangeSender;
+import io.culver.node.mailbox.Grantee;
 import io.culver.node.mailbox.ListShares;
 import io.culver.node.mailbox.RightLetters;
 import io.culver.node.mailbox.Share;
@@ -54,9 +56,10 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
             absence(visit).ifPresent(all::add);
             all.addAll(filters(visit));
         }
-        List<Share> shares =
-                visit.run(new ListShares(account, Optional.empty(), Optional.of(Paged.MOST)))
-                        .given();
+        ListShares.Listed listed =
+                visit.run(new ListShares(account, Optional.empty(), Optional.of(Paged.MOST)));
+        listed.senders().forEach(it -> all.add(sender(visit, it)));
+        List<Share> shares = listed.given();
         shares.stream().filter(it -> !it.negative()).forEach(it -> all.add(share(visit, it)));
         Optional<Content> consent =
                 visit.run(new ShowConsent(account))
@@ -161,5 +164,14 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
                         new RightLetters(""),
                         Optional.empty()),
                 visit.may(ShareMailbox.class));
+    }
+
+    private static Revocable sender(Visit visit, LoginName user) {
+        return new Revocable(
+                "sender " + user,
+                visit.words().say("sharing.sender", user),
+                new ChangeSender(
+                        visit.account(), new Grantee(user.value()), true, Optional.empty()),
+                visit.may(ChangeSender.class));
     }
 }

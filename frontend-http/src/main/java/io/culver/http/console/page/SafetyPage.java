@@ -65,6 +65,7 @@ final class SafetyPage {
                                             visit.form().required("grantee", Grantee.class),
                                             new RightLetters(""),
                                             Optional.empty())),
+                    change("remove-sender", SharingPage::senderRemoval),
                     change("allow", visit -> new GiveConsent(visit.account())),
                     change("withdraw", visit -> new WithdrawConsent(visit.account())));
 
@@ -105,10 +106,10 @@ final class SafetyPage {
                                 account, visit.form().text("after"), Optional.empty())));
         boolean isReadable = visit.run(new ShowAccount(account)).storage().isPresent();
         if (isReadable && visit.may(ListShares.class)) {
-            values.put(
-                    "shares",
-                    visit.run(new ListShares(account, Optional.empty(), Optional.of(Paged.MOST)))
-                            .given());
+            ListShares.Listed shares =
+                    visit.run(new ListShares(account, Optional.empty(), Optional.of(Paged.MOST)));
+            values.put("shares", shares.given());
+            values.put("senders", shares.senders());
             values.put("consent", visit.run(new ShowConsent(account)));
         }
         if (isReadable && visit.may(ListRules.class)) {

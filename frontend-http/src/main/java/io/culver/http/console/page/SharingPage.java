@@ -7,6 +7,7 @@ import io.culver.http.web.Response;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.node.api.Paged;
+import io.culver.node.mailbox.ChangeSender;
 import io.culver.node.mailbox.Grantee;
 import io.culver.node.mailbox.ListMailboxes;
 import io.culver.node.mailbox.ListShares;
@@ -43,8 +44,14 @@ public final class SharingPage {
     static final List<Route> ROUTES =
             List.of(
                     Route.get("/sharing", SharingPage::show),
+                    Route.get("/sharing/sender", SharingPage::showSender),
+                    Route.post("/sharing/sender", SharingPage::addSender, SharingPage::showSender),
                     Route.post("/sharing/add", SharingPage::add, SharingPage::show),
-                    Route.post("/sharing/remove", SharingPage::remove, SharingPage::show));
+                    Route.post("/sharing/remove", SharingPage::remove, SharingPage::show),
+                    Route.post(
+                            "/sharing/remove-sender",
+                            SharingPage::removeSender,
+                            SharingPage::show));
 
     private SharingPage() {}
 
@@ -99,5 +106,34 @@ public final class SharingPage {
                                 rights,
                                 visit.form().proof()));
         return visit.done("/sharing", "saved");
+    }
+
+    private static Response showSender(Visit visit) {
+        return visit.show("sender", Map.of());
+    }
+
+    private static Response addSender(Visit visit) {
+        Form form = visit.form();
+        var _ =
+                visit.run(
+                        new ChangeSender(
+                                visit.account(),
+                                form.requiredTyped("sender", Grantee::new),
+                                false,
+                                form.proof()));
+        return visit.done("/sharing", "saved");
+    }
+
+    private static Response removeSender(Visit visit) {
+        var _ = visit.run(senderRemoval(visit));
+        return visit.done("/sharing", "saved");
+    }
+
+    static ChangeSender senderRemoval(Visit visit) {
+        return new ChangeSender(
+                visit.account(),
+                visit.form().required("sender", Grantee.class),
+                true,
+                Optional.empty());
     }
 }

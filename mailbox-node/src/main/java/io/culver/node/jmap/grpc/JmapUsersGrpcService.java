@@ -1,6 +1,7 @@
 package io.culver.node.jmap.grpc;
 
 import com.google.protobuf.ByteString;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.grpc.IncomingPieces;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -9,6 +10,7 @@ import io.culver.model.MailException;
 import io.culver.model.QuotaLimits;
 import io.culver.model.QuotaResource;
 import io.culver.model.email.HashedState;
+import io.culver.model.email.MailEnvelope;
 import io.culver.model.email.PushSubscription;
 import io.culver.model.email.SetError;
 import io.culver.model.login.Identity;
@@ -19,6 +21,7 @@ import io.culver.node.jmap.push.PushSubscriptions;
 import io.culver.node.jmap.send.EmailSender;
 import io.culver.node.sieve.VacationNotes;
 import io.culver.proto.EmailChangeCodec;
+import io.culver.proto.IdCodec;
 import io.culver.proto.JmapUserCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.mailbox.v1.JmapOffersResponse;
@@ -38,6 +41,7 @@ import io.culver.proto.mailbox.v1.UploadBlobResponse;
 import io.culver.proto.mailbox.v1.VacationNote;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -69,10 +73,21 @@ public final class JmapUsersGrpcService extends JmapUsersGrpc.JmapUsersImplBase 
     public void offers(JmapUserRequest request, StreamObserver<JmapOffersResponse> response) {
         Identity login = CallingLogin.of(request.getAccountId());
         guests.enter(login.account()); // the session may name new accounts
+        List<String> names =
+                sender.rights()
+                        .directory()
+                        .find(login.user())
+                        .filter(it -> it.account().equals(login.account()))
+                        .map(JmapUsersGrpcService::namesOf)
+                        .orElse(List.of());
+        List<DirectoryEntry> owners = sender.rights().delegates().owners(login.account());
         var offers =
                 JmapOffersResponse.newBuilder()
                         .setHasRelay(sender.relay().isPresent())
-                        .setSettingsHash(settingsHash(login));
+                        .addAllNames(names)
+                        .setHasLostName(names.isEmpty())
+                        .setSettingsHash(settingsHash(login, names, owners));
+        owners.forEach(it -> offers.addSendsFor(IdCodec.encode(it.account())));
         try {
             offers.setPushKey(pushes.calls().key().publicKey());
         } catch (MailException failure) {
@@ -83,14 +98,16 @@ public final class JmapUsersGrpcService extends JmapUsersGrpc.JmapUsersImplBase 
         Unary.answer(response, offers.build());
     }
 
-    private String settingsHash(Identity login) {
+    private static List<String> namesOf(DirectoryEntry account) {
+        return account.names().stream().map(LoginName::value).sorted().toList();
+    }
+
+    private String settingsHash(Identity login, List<String> names, List<DirectoryEntry> owners) {
         QuotaLimits quota = sender.owners().standardQuota(login.account());
         return HashedState.hash(
-                sender.rights()
-                                .directory()
-                                .find(login.user())
-                                .map(it ->
-                                        it.names().stream().map(LoginName::value).sorted().toList())
+                names
+                        + " "
+                        + owners.stream().map(JmapUsersGrpcService::namesOf).toList()
                         + " "
                         + Stream.of(QuotaResource.values()).map(quota::of).toList());
     }
@@ -149,28 +166,20 @@ public final class JmapUsersGrpcService extends JmapUsersGrpc.JmapUsersImplBase 
     @Override
     public void addresses(
             JmapUserRequest request, StreamObserver<SenderAddressesResponse> response) {
-        Unary.answer(
-                response,
-                SenderAddressesResponse.newBuilder()
-                        .addAllAddresses(
-                                sender.rights().addresses(CallingLogin.of(request.getAccountId())))
-                        .build());
+        Identity login = CallingLogin.of(request.getAccountId());
+        List<String> all =
+                request.getSharedAccount().isEmpty()
+                        ? sender.rights().addresses(login)
+                        : sender.rights()
+                                .addresses(login, IdCodec.accountId(request.getSharedAccount()));
+        Unary.answer(response, SenderAddressesResponse.newBuilder().addAllAddresses(all).build());
     }
 
     @Override
     public void submit(SubmitEmailRequest request, StreamObserver<SubmitEmailResponse> response) {
         var result = SubmitEmailResponse.newBuilder();
         try {
-            result.setEnvelope(
-                    JmapUserCodec.encode(
-                            sender.submit(
-                                    CallingLogin.of(request.getAccountId()),
-                                    NumberCodec.emailId(request.getEmailId()),
-                                    request.getIdentity(),
-                                    request.hasEnvelope()
-                                            ? Optional.of(
-                                                    JmapUserCodec.decode(request.getEnvelope()))
-                                            : Optional.empty())));
+            result.setEnvelope(JmapUserCodec.encode(send(request)));
         } catch (SetError refusal) {
             result.setRefusal(EmailChangeCodec.encode(refusal));
         }
@@ -232,5 +241,18 @@ public final class JmapUsersGrpcService extends JmapUsersGrpc.JmapUsersImplBase 
             result.setRefusal(EmailChangeCodec.encode(refusal));
         }
         Unary.answer(response, result.build());
+    }
+
+    private MailEnvelope send(SubmitEmailRequest request) {
+        Identity login = CallingLogin.of(request.getAccountId());
+        boolean isOwn = request.getSharedAccount().isEmpty();
+        return sender.submit(
+                login,
+                isOwn ? login.account() : IdCodec.accountId(request.getSharedAccount()),
+                NumberCodec.emailId(isOwn ? request.getEmailId() : request.getSharedEmail()),
+                request.getIdentity(),
+                request.hasEnvelope()
+                        ? Optional.of(JmapUserCodec.decode(request.getEnvelope()))
+                        : Optional.empty());
     }
 }

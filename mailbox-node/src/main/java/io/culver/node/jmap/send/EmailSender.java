@@ -1,11 +1,13 @@
 package io.culver.node.jmap.send;
 
+import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.contents.ReadContents;
 import io.culver.mailbox.email.EmailViews;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.CallOrigin;
 import io.culver.model.AccountId;
+import io.culver.model.Actor;
 import io.culver.model.ContentRange;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
@@ -38,6 +40,7 @@ public record EmailSender(
         SendingRights rights,
         SentCounts counts,
         AccountOwners owners,
+        Groups groups,
         ReadContents contents,
         Clock clock,
         MeterRegistry meters) {
@@ -59,9 +62,16 @@ public record EmailSender(
                             + ATOM
                             + ")*+");
 
-    /** Returns the envelope that it has used. Fails as {@link SubmissionRelay#submit}. */
+    /**
+     * Sends an email of an account, and returns the envelope. Fails as {@link
+     * SubmissionRelay#submit}.
+     */
     public MailEnvelope submit(
-            Identity login, EmailId email, String identity, Optional<MailEnvelope> given) {
+            Identity login,
+            AccountId account,
+            EmailId email,
+            String identity,
+            Optional<MailEnvelope> given) {
         var line =
                 new AuditLine(
                                 CallOrigin.current() instanceof Origin.Login it
@@ -75,7 +85,7 @@ public record EmailSender(
                         .with("email.local_id", ObjectIds.of(email));
         String outcome = "failed";
         try {
-            MailEnvelope sent = send(login, email, identity, given);
+            MailEnvelope sent = send(login, account, email, identity, given);
             outcome = "sent";
             line.event("email", "send", true)
                     .with("email.sender.address", sent.sender())
@@ -97,7 +107,11 @@ public record EmailSender(
     }
 
     private MailEnvelope send(
-            Identity login, EmailId email, String identity, Optional<MailEnvelope> given) {
+            Identity login,
+            AccountId account,
+            EmailId email,
+            String identity,
+            Optional<MailEnvelope> given) {
         if (relay.isEmpty() || !rights.maySend(login)) {
             throw new SetError(
                     "forbiddenToSend",
@@ -105,26 +119,27 @@ public record EmailSender(
                             ? "This server has no relay to send mail"
                             : "This password may not send");
         }
-        AccountId account = login.account();
+        var _ = rights.entry(login);
+        Actor actor = actor(login.account(), account);
         long size =
-                EmailViews.find(owners.owner(account), email)
+                EmailViews.find(owners.owner(account), actor, email)
                         .orElseThrow(() -> SetError.invalid("emailId", "There is no such email"))
                         .size();
         var header =
                 new OutgoingHeader(
                         read(account, email, new Span(0, Math.min(size, OutgoingHeader.OCTETS))));
-        List<String> own = rights.addresses(login);
-        if (!header.senders().stream().allMatch(it -> SendingRights.isAmong(own, it))) {
-            throw new SetError("forbiddenFrom", "From and Sender must be addresses of the account");
+
+        if (!header.senders().stream().allMatch(it -> rights.allows(login, it))) {
+            throw new SetError("forbiddenFrom", "The user may not send under this From or Sender");
         }
         MailEnvelope envelope =
                 checked(
                         given.orElseGet(() -> new MailEnvelope(identity, header.recipients())),
-                        own);
+                        login);
         RawText fields = header.forRelay();
         var body = new Span(header.length(), size - header.length());
         Instant now = clock.instant();
-        counts.add(account, envelope.recipients().size(), now);
+        counts.add(login.account(), envelope.recipients().size(), now);
         try {
             relay.get()
                     .submit(
@@ -139,19 +154,29 @@ public record EmailSender(
                             fields.octets().chars().anyMatch(it -> it > 0x7F));
         } catch (MailException failure) {
             if (failure.error() == MailError.UNAVAILABLE) {
-                counts.add(account, -envelope.recipients().size(), now);
+                counts.add(login.account(), -envelope.recipients().size(), now);
             }
             throw failure;
         }
         return envelope;
     }
 
-    private MailEnvelope checked(MailEnvelope envelope, List<String> own) {
+    private Actor actor(AccountId user, AccountId account) {
+        if (user.equals(account)) {
+            return new Actor.Owner();
+        }
+        if (!rights.delegates().has(account, user)) {
+            throw new SetError("forbiddenToSend", "The user may not send for this account");
+        }
+        return new Actor.Guest(user, groups.of(user));
+    }
+
+    private MailEnvelope checked(MailEnvelope envelope, Identity login) {
         List<String> recipients = envelope.recipients().stream().distinct().toList();
         int most = Math.min(RECIPIENTS, counts.perHour());
         if (!MAILBOX.matcher(envelope.sender()).matches()
-                || !SendingRights.isAmong(own, envelope.sender())) {
-            throw new SetError("forbiddenMailFrom", "mailFrom must be an address of the account");
+                || !rights.allows(login, envelope.sender())) {
+            throw new SetError("forbiddenMailFrom", "The user may not send under this mailFrom");
         }
         if (recipients.isEmpty()) {
             throw new SetError("noRecipients", "The email has no recipient");

@@ -24,6 +24,9 @@ final class OutgoingHeader {
     /** Postfix cuts a field at 100 KiB. */
     static final int OCTETS = 256 << 10;
 
+    /** Each is looked up in the directory. */
+    private static final int SENDERS = 20;
+
     private static final Pattern END = Pattern.compile("(?<=\\n)\\r?\\n");
     private static final Pattern FIELD = Pattern.compile("[!-9;-~]++:[^\\r\\x00]*+");
     private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"");
@@ -105,7 +108,10 @@ final class OutgoingHeader {
             }
             all.addAll(addresses(name));
         }
-        return all;
+        if (all.size() > SENDERS) {
+            throw invalid("from", "The email names more than " + SENDERS + " authors and senders");
+        }
+        return all.stream().distinct().toList();
     }
 
     List<String> recipients() {

@@ -1,9 +1,12 @@
 package io.culver.node.jmap.send;
 
+import io.culver.accounts.AccountService;
 import io.culver.accounts.credential.AppPasswords;
 import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.directory.SenderRule;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -16,7 +19,20 @@ import java.util.stream.Stream;
 
 /** Who may send, and under which addresses. The relay trusts the node, so it checks neither. */
 public record SendingRights(
-        AccountDirectory directory, NameForms forms, AppPasswords appPasswords) {
+        AccountDirectory directory,
+        NameForms forms,
+        AppPasswords appPasswords,
+        SenderRule rule,
+        Delegates delegates) {
+    public static SendingRights of(AccountService accounts) {
+        return new SendingRights(
+                accounts.store().directory(),
+                accounts.forms(),
+                accounts.appPasswords(),
+                accounts.recipients().senderRule(),
+                Delegates.of(accounts));
+    }
+
     /** Fails with {@code PERMISSION_DENIED} if the account has lost the name of the login. */
     public DirectoryEntry entry(Identity login) {
         return directory
@@ -28,12 +44,30 @@ public record SendingRights(
                                 "The account was renamed or disabled: log in again"));
     }
 
-    /** The login name and the aliases. A catch-all gives no right to the addresses of others. */
+    /**
+     * Those that have an identity: the user's own, and then those of the accounts for which they
+     * send.
+     */
     public List<String> addresses(Identity login) {
         return addresses(entry(login));
     }
 
-    public List<String> addresses(DirectoryEntry entry) {
+    public List<String> addresses(DirectoryEntry user) {
+        return Stream.concat(Stream.of(user), delegates.owners(user.account()).stream())
+                .flatMap(it -> ownAddresses(it).stream())
+                .toList();
+    }
+
+    /** Those of another account; none unless the user is its delegate. */
+    public List<String> addresses(Identity login, AccountId owner) {
+        return delegates.owners(login.account()).stream()
+                .filter(it -> it.account().equals(owner))
+                .flatMap(it -> ownAddresses(it).stream())
+                .toList();
+    }
+
+    /** The login name and the aliases, without a catch-all. */
+    List<String> ownAddresses(DirectoryEntry entry) {
         return Stream.concat(
                         Stream.of(entry.login()),
                         entry.aliases().stream().sorted(Comparator.comparing(LoginName::value)))
@@ -60,10 +94,16 @@ public record SendingRights(
                                                 && it.terms().access().sendsMail()));
     }
 
-    /** In any case, and with either spelling of the domain. */
-    static boolean isAmong(List<String> own, String address) {
-        return own.stream()
-                .flatMap(it -> new LoginName(it).spellings().stream())
-                .anyMatch(it -> it.value().equals(address.toLowerCase(Locale.ROOT)));
+    /** In any case, but not with letters that only become the user's when a name is normalized. */
+    boolean allows(Identity login, String address) {
+        LoginName name;
+        try {
+            name = new LoginName(address);
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+        return address.indexOf('@') > 0
+                && name.value().equals(address.toLowerCase(Locale.ROOT))
+                && rule.allows(login.account(), name);
     }
 }

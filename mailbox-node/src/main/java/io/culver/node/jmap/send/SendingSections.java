@@ -9,7 +9,7 @@ import io.culver.storage.catalogue.Fate;
 import io.culver.storage.catalogue.Section;
 import java.util.List;
 
-/** What the registry stores for sending by JMAP. */
+/** What the registry stores for sending. */
 public final class SendingSections {
     static final Section SENT =
             new Section(
@@ -19,7 +19,16 @@ public final class SendingSections {
                     Bound.readByName("N / 4,096"),
                     Fate.ofAccount(LOCAL, CARRIED, Erasure.WITH_MAIL));
 
-    public static final List<Section> ALL = List.of(SENT);
+    /** A standby of 0.4 accepts these sections because they begin with {@code journal-}. */
+    static final Section DELEGATES =
+            new Section(
+                    "journal-senders-XYZ",
+                    Section.ACCOUNT_ID,
+                    "rights to send under another account's addresses",
+                    Bound.readByName("N / 4,096"),
+                    Fate.ofAccount(Fate.Standby.SHIPPED, Fate.Pack.DROPPED, Erasure.WITH_LOG));
+
+    public static final List<Section> ALL = List.of(SENT, DELEGATES);
 
     private SendingSections() {}
 }

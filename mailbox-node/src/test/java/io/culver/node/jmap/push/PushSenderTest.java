@@ -64,10 +64,7 @@ class PushSenderTest extends PushFixture {
                 subscriptionsIn(registry),
                 new PushedStates(
                         owners,
-                        new SendingRights(
-                                core.accounts().store().directory(),
-                                forms,
-                                core.accounts().appPasswords()),
+                        SendingRights.of(core.accounts()),
                         new VacationNotes(owners, forms)));
     }
 

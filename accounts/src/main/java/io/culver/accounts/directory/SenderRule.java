@@ -1,0 +1,56 @@
+package io.culver.accounts.directory;
+
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Who may send under which address, through the MTA and by JMAP: the account that has the address,
+ * with any detail, and its delegates. ADR 0095
+ */
+public final class SenderRule {
+    private final Recipients recipients;
+    private final Predicate<LoginName> isSuspended;
+    private volatile Function<AccountId, List<DirectoryEntry>> delegates = _ -> List.of();
+
+    SenderRule(Recipients recipients, Predicate<LoginName> isSuspended) {
+        this.recipients = recipients;
+        this.isSuspended = isSuspended;
+    }
+
+    /** Sets what finds the users whom an account lets send under its addresses. */
+    public void delegateBy(Function<AccountId, List<DirectoryEntry>> finder) {
+        delegates = finder;
+    }
+
+    /**
+     * The login names of all who may send under an address, by their accounts; the holder first. A
+     * catch-all gives no right.
+     */
+    public Map<AccountId, LoginName> senders(LoginName address, Recipient holder) {
+        Map<AccountId, LoginName> all = new LinkedHashMap<>();
+        if (holder.isCatchAll() || recipients.isSuspended(address, holder)) {
+            return all;
+        }
+        all.put(holder.account(), holder.user());
+        for (DirectoryEntry it : delegates.apply(holder.account())) {
+            if (!it.isDisabled() && !isSuspended.test(it.login())) {
+                all.put(it.account(), it.login());
+            }
+        }
+        return all;
+    }
+
+    /** Whether a user is among the {@link #senders} of an address. */
+    public boolean allows(AccountId user, LoginName address) {
+        return recipients
+                .named(address)
+                .filter(it -> senders(address, it).containsKey(user))
+                .isPresent();
+    }
+}

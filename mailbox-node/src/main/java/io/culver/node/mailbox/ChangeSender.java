@@ -1,0 +1,84 @@
+package io.culver.node.mailbox;
+
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.AccountId;
+import io.culver.model.AclIdentifier;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Release;
+import io.culver.model.Secret;
+import io.culver.node.access.OwnPassword;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.trail.AccessEvent;
+import io.culver.node.trail.AccessTrail;
+import java.util.Optional;
+
+/**
+ * Fails with {@code NO_SUCH_ACCOUNT} or {@code LIMIT}; {@code CANNOT} unless it names one other
+ * user. Users do not learn whether a name has an account.
+ */
+@Description(
+        name = "mailbox sender",
+        right = Right.ACCOUNTS,
+        needs = Release.V0_5,
+        users = true,
+        byLink = true,
+        text = {
+            "Lets another user send under the addresses of an account.",
+            "This holds for JMAP and for Postfix' table senders. mailbox shares lists these users."
+        })
+public record ChangeSender(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "USER", text = "Login names.", repeats = true) Grantee user,
+        @Argument(option = "--remove", text = "Takes the right away.") boolean remove,
+        @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
+        implements Operation<MailboxTopic, Operation.Done> {
+    @Override
+    public Audit audit() {
+        return Audit.of(remove ? "remove-sender" : "add-sender")
+                .withAccount(account)
+                .withNewName(user.name());
+    }
+
+    @Override
+    public Done run(Call<MailboxTopic> on) {
+        DirectoryEntry owner = on.accounts().names().entry(account);
+        if (!remove) {
+            on.topic().ownPassword().require(on.caller(), owner, presentPassword);
+            requireOtherUser(on, owner.account());
+            on.topic().delegates().add(owner, user.name());
+            record(on, owner, AccessTrail.Kind.SENDER_ADDED);
+        } else if (on.topic().delegates().remove(owner.account(), user.name())) {
+            record(on, owner, AccessTrail.Kind.SENDER_REMOVED);
+        }
+        return new Done();
+    }
+
+    private void requireOtherUser(Call<MailboxTopic> on, AccountId owner) {
+        if (user.isNegative()
+                || !(on.topic().identifiers().find(owner, user.name())
+                        instanceof AclIdentifier.User found)) {
+            throw new MailException(
+                    MailError.CANNOT, "only single users can send for an account, not " + user);
+        }
+        if (found.account().isEmpty() && Grantee.isChosenByAdministrator(on.caller())) {
+            throw new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
+        }
+    }
+
+    private void record(Call<MailboxTopic> on, DirectoryEntry owner, AccessTrail.Kind kind) {
+        on.topic().trail().record(owner.account(), AccessEvent.of(kind, user.name().value()));
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line("%s %s send as %s", user, remove ? "may not" : "may", account);
+    }
+}
