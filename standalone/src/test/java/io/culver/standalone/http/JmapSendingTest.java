@@ -10,6 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.LoginName;
+import io.culver.node.jmap.send.Delegates;
+import io.culver.standalone.server.LookupClient;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.net.SmtpSink;
@@ -19,6 +23,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -41,7 +46,12 @@ class JmapSendingTest extends JmapFixture {
                 "127.0.0.1:" + port,
                 "culver.lmtp.enabled",
                 true,
-                "culver.lmtp.port", 0, "culver.lookup.enabled", true, "culver.lookup.port", 0);
+                "culver.lmtp.port",
+                0,
+                "culver.lookup.enabled",
+                true,
+                "culver.lookup.port",
+                0);
     }
 
     @BeforeEach
@@ -297,7 +307,7 @@ class JmapSendingTest extends JmapFixture {
                 accounts.path(guest.account()).findValue("urn:ietf:params:jmap:submission"));
         assertNull(accounts.required(ada.account()).findValue("urn:ietf:params:jmap:submission"));
         assertEquals("accountNotSupportedByMethod", guest.in(ada).error("Identity/get", ""));
-assertEquals("forbiddenFrom", sendAs(guest, ada.name()));
+        assertEquals("forbiddenFrom", sendAs(guest, ada.name()));
     }
 
     /** RFC 8621 §7 */
@@ -311,167 +321,244 @@ assertEquals("forbiddenFrom", sendAs(guest, ada.name()));
                 relay.accepted().stream().map(it -> it.mail()).toList());
     }
 
+    private static String submission(JmapUser user, String from) {
+        String email =
+                user.create(
+                        "Email",
+                        user.into("Drafts")
+                                + ", from: [{email: '"
+                                + from
+                                + "'}], to: [{email: 'b@x'}]");
+        return "identityId: "
+                + user.call("Identity/get", "").at("/list/0/id")
+                + ", emailId: '"
+                + email
+                + "'";
+    }
 
-private static String submission(JmapUser user, String from) {
-String email = user.create("Email", user.into("Drafts") + ", from: [{email: '" + from + "'}], to: [{email: 'b@x'}]");
-return "identityId: " + user.call("Identity/get", "").at("/list/0/id") + ", emailId: '" + email + "'";}
+    private static String sendAs(JmapUser user, String from) {
+        return user.tryCreate("EmailSubmission", submission(user, from));
+    }
 
-private static String sendAs(JmapUser user, String from) { return user.tryCreate("EmailSubmission", submission(user, from)); }
+    private String sendersForPostfix(String address) throws IOException {
+        try (var postfix = new LookupClient(api.server.lookup().orElseThrow())) {
+            return postfix.find("senders", address);
+        }
+    }
 
-private String sendersForPostfix(String address) throws IOException {
-try (var postfix = new LookupClient(api.server.lookup().orElseThrow())) { return postfix.find("senders", address); }}
+    private ServedApi.Answer letSend(String user, boolean isAllowed) {
+        return api.call(
+                root, "mailbox sender", "account", ada.name(), "user", user, "remove", !isAllowed);
+    }
 
-private ServedApi.Answer letSend(String user, boolean isAllowed) { return api.call(root, "mailbox sender", "account", ada.name(), "user", user, "remove", !isAllowed); }
+    private JmapUser rename(JmapUser user, String name) {
+        api.call(root, "account rename", "account", user.name(), "newName", name).ok();
+        return new JmapUser(api, name, user.account());
+    }
 
-private JmapUser rename(JmapUser user, String name) {
-api.call(root, "account rename", "account", user.name(), "newName", name).ok();
-return new JmapUser(api, name, user.account());}
+    private JmapUser addNamed(String name) {
+        return rename(JmapUser.add(api, root), name);
+    }
 
-private JmapUser addNamed(String name) {
-return rename(JmapUser.add(api, root), name);}
+    @Test
+    void aDetailIsAllowedUnlessItIsAnotherAccountsName() throws IOException {
+        String shop = ada.name().replace("@", "+shop@");
+        assertEquals("", sendAs(ada, shop));
+        assertEquals("OK " + ada.name(), sendersForPostfix(shop));
+        var _ = addNamed(shop);
+        assertEquals("forbiddenFrom", sendAs(ada, shop));
+        assertEquals("OK " + shop, sendersForPostfix(shop));
+        assertEquals(
+                "invalidEmail from",
+                send(of("From: " + "ADA,~ ".repeat(19) + "ADA~Sender: ADA~To: b@x")));
+    }
 
-@Test
-void aDetailIsAllowedUnlessItIsAnotherAccountsName() throws IOException {
-String shop = ada.name().replace("@", "+shop@");
-assertEquals("", sendAs(ada, shop));
-assertEquals("OK " + ada.name(), sendersForPostfix(shop));
-var _ = addNamed(shop);
-assertEquals("forbiddenFrom", sendAs(ada, shop));
-assertEquals("OK " + shop, sendersForPostfix(shop));
-assertEquals("invalidEmail from", send(of("From: " + "ADA,~ ".repeat(19) + "ADA~Sender: ADA~To: b@x")));}
+    @Test
+    void aDelegateSendsFromBothAccountsUntilTheRightEnds() throws IOException {
+        JmapUser bob = JmapUser.add(api, root);
+        ada.imap("SETACL Drafts " + bob.name() + " lrswite");
+        letSend(bob.name(), true).ok();
+        assertTrue(
+                bob.session()
+                        .path("accounts")
+                        .path(ada.account())
+                        .toString()
+                        .contains("maxDelayedSend"));
+        JmapUser guest = bob.in(ada);
+        assertEquals(List.of("drafts"), guest.call("Mailbox/get", "").findValuesAsText("role"));
+        assertEquals(
+                List.of(bob.name(), ada.name()),
+                bob.call("Identity/get", "").findValuesAsText("email"));
+        assertEquals(List.of(ada.name()), guest.call("Identity/get", "").findValuesAsText("email"));
+        assertEquals("OK " + ada.name() + "," + bob.name(), sendersForPostfix(ada.name()));
+        String shared = submission(guest, ada.name());
+        assertEquals("", guest.tryCreate("EmailSubmission", shared) + sendAs(bob, ada.name()));
+        assertEquals("MAIL FROM:<" + ada.name() + ">", relay.accepted().getFirst().mail());
+        assertEquals("forbiddenFrom", sendAs(ada, bob.name()));
+        String hidden = ada.append("INBOX", "From: " + ada.name() + "\nTo: b@x\n\n");
+        assertEquals(
+                "invalidProperties emailId",
+                guest.tryCreate(
+                        "EmailSubmission",
+                        "identityId: '" + identity() + "', emailId: '" + hidden + "'"));
 
-@Test
-void aDelegateSendsFromBothAccountsUntilTheRightEnds() throws IOException {
-JmapUser bob = JmapUser.add(api, root);
-ada.imap("SETACL Drafts " + bob.name() + " lrswite");
-letSend(bob.name(), true).ok();
-assertTrue(bob.session().path("accounts").path(ada.account()).toString().contains("maxDelayedSend"));
-JmapUser guest = bob.in(ada);
-assertEquals(List.of("drafts"), guest.call("Mailbox/get", "").findValuesAsText("role"));
-assertEquals(List.of(bob.name(), ada.name()), bob.call("Identity/get", "").findValuesAsText("email"));
-assertEquals(List.of(ada.name()), guest.call("Identity/get", "").findValuesAsText("email"));
-assertEquals("OK " + ada.name() + "," + bob.name(), sendersForPostfix(ada.name()));
-String shared = submission(guest, ada.name());
-assertEquals("", guest.tryCreate("EmailSubmission", shared) + sendAs(bob, ada.name()));
-assertEquals("MAIL FROM:<" + ada.name() + ">", relay.accepted().getFirst().mail());
-assertEquals("forbiddenFrom", sendAs(ada, bob.name()));
-String hidden = ada.append("INBOX", "From: " + ada.name() + "\nTo: b@x\n\n");
-assertEquals("invalidProperties emailId", guest.tryCreate("EmailSubmission", "identityId: '" + identity() + "', emailId: '" + hidden + "'"));
+        letSend(bob.name(), false).ok();
+        assertEquals("invalidProperties identityId", guest.tryCreate("EmailSubmission", shared));
+        assertEquals("forbiddenFrom", sendAs(bob, ada.name()));
+        assertEquals("OK " + ada.name(), sendersForPostfix(ada.name()));
+        assertEquals(2, relay.accepted().size());
+    }
 
-letSend(bob.name(), false).ok();
-assertEquals("invalidProperties identityId", guest.tryCreate("EmailSubmission", shared));
-assertEquals("forbiddenFrom", sendAs(bob, ada.name()));
-assertEquals("OK " + ada.name(), sendersForPostfix(ada.name()));
-assertEquals(2, relay.accepted().size());}
+    @Test
+    void theRightAndTheSignatureFollowTheAccountsAndNotTheirNames() throws IOException {
+        JmapUser bob = JmapUser.add(api, root);
+        letSend(bob.name(), true).ok();
+        assertEquals("", bob.update("Identity", identity(), "name: 'Team'"));
+        JmapUser robert = rename(bob, "r" + bob.name());
+        String team = rename(ada, "t" + ada.name()).name();
+        api.call(root, "account disable", "account", team).ok();
+        assertEquals("forbiddenFrom", sendAs(addNamed(bob.name()), team));
+        assertEquals("", sendAs(robert, team));
+        assertEquals(List.of("", "Team"), robert.call("Identity/get", "").findValuesAsText("name"));
+        assertEquals("OK " + team + "," + robert.name(), sendersForPostfix(team));
+        api.call(root, "account disable", "account", robert.name()).ok();
+        assertEquals("OK " + team, sendersForPostfix(team));
+    }
 
-@Test
-void theRightAndTheSignatureFollowTheAccountsAndNotTheirNames() throws IOException {
-JmapUser bob = JmapUser.add(api, root);
-letSend(bob.name(), true).ok();
-assertEquals("", bob.update("Identity", identity(), "name: 'Team'"));
-JmapUser robert = rename(bob, "r" + bob.name());
-String team = rename(ada, "t" + ada.name()).name();
-api.call(root, "account disable", "account", team).ok();
-assertEquals("forbiddenFrom", sendAs(addNamed(bob.name()), team));
-assertEquals("", sendAs(robert, team));
-assertEquals(List.of("", "Team"), robert.call("Identity/get", "").findValuesAsText("name"));
-assertEquals("OK " + team + "," + robert.name(), sendersForPostfix(team));
-api.call(root, "account disable", "account", robert.name()).ok();
-assertEquals("OK " + team, sendersForPostfix(team));}
+    @Test
+    void theOwnerGivesSeesAndRevokesTheRightInTheConsole() {
+        JmapUser bob = JmapUser.add(api, root);
+        Browser own = Browser.of(api, ada.name());
+        assertEquals(200, own.get("/sharing/sender").status());
+        own.post("/sharing/sender", "sender", bob.name(), "present", "wrong");
+        assertEquals("forbiddenFrom", sendAs(bob, ada.name()));
+        for (String form :
+                List.of("/sharing/remove-sender", "/safety/remove-sender", "/safety/lock-out")) {
+            own.post("/sharing/sender", "sender", bob.name(), "present", ServedApi.PASSWORD);
+            assertEquals("", sendAs(bob, ada.name()));
+            for (String page : List.of("/sharing", "/safety", "/safety/lock-out/access")) {
+                assertTrue(own.get(page).body().contains("may send mail under"), page);
+            }
+            own.post(form, "sender", bob.name(), "ticked", "sender " + bob.name());
+            assertEquals("forbiddenFrom", sendAs(bob, ada.name()), form);
+        }
+        assertTrue(own.get("/safety").body().contains("Right to send withdrawn"));
+    }
 
-@Test
-void theOwnerGivesSeesAndRevokesTheRightInTheConsole() {
-JmapUser bob = JmapUser.add(api, root);
-Browser own = Browser.of(api, ada.name());
-assertEquals(200, own.get("/sharing/sender").status());
-own.post("/sharing/sender", "sender", bob.name(), "presentPassword", "wrong");
-assertEquals("forbiddenFrom", sendAs(bob, ada.name()));
-for (String form : List.of("/sharing/remove-sender", "/safety/remove-sender", "/safety/lock-out")) {
-own.post("/sharing/sender", "sender", bob.name(), "presentPassword", ServedApi.PASSWORD);
-assertEquals("", sendAs(bob, ada.name()));
-for (String page : List.of("/sharing", "/safety", "/safety/lock-out/access")) { assertTrue(own.get(page).body().contains("may send mail under"), page); }
-own.post(form, "sender", bob.name(), "ticked", "sender " + bob.name());
-assertEquals("forbiddenFrom", sendAs(bob, ada.name()), form);}
-assertTrue(own.get("/safety").body().contains("Right to send withdrawn"));}
+    @Test
+    void delegatesAreSingleUsersAndBoundedAndErased() {
+        for (String wrong : List.of("anyone", "$team", ada.name(), "nobody@example.org")) {
+            assertEquals(4, letSend(wrong, true).status() / 100, wrong);
+        }
+        JmapUser bob = JmapUser.add(api, root);
+        letSend(bob.name(), true).ok();
+        var core = api.server.node().orElseThrow().core();
+        Delegates delegates = Delegates.of(core.accounts());
+        DirectoryEntry owner = core.accounts().accounts().names().entry(new LoginName(ada.name()));
+        IntStream.range(1, 50).forEach(it -> delegates.add(owner, new LoginName("unknown" + it)));
+        String next = JmapUser.add(api, root).name();
+        assertTrue(letSend(next, true).body().contains("50 senders"));
 
-@Test
-void delegatesAreSingleUsersAndBoundedAndErased() {
-for (String wrong : List.of("anyone", "$team", ada.name(), "nobody@example.org")) { assertEquals(4, letSend(wrong, true).status() / 100, wrong); }
-JmapUser bob = JmapUser.add(api, root);
-letSend(bob.name(), true).ok();
-var core = api.server.node().orElseThrow().core();
-Delegates delegates = Delegates.of(core.accounts());
-DirectoryEntry owner = core.accounts().accounts().names().entry(new LoginName(ada.name()));
-IntStream.range(1, 50).forEach(it -> delegates.add(owner, new LoginName("unknown" + it)));
-String next = JmapUser.add(api, root).name();
-assertTrue(letSend(next, true).body().contains("50 senders"));
+        api.call(root, "account delete", "account", bob.name()).ok();
+        api.awaited(root, api.call(root, "site erase", "account", bob.name())).ok();
+        letSend(next, true).ok();
+    }
 
-AccountId erased = core.accounts().accounts().find(new LoginName(bob.name()));
-api.call(root, "account delete", "account", bob.name(), "now", true).ok();
-eventually(() -> {
-delegates.directory().findDeletion(erased).ifPresent(it -> core.removal().remove(it, () -> {}));
-return !delegates.given(owner.account()).contains(new LoginName(bob.name()));});
-letSend(next, true).ok();}
+    @Test
+    void aNameOpensOnlyTheAccountThatHasItNow() {
+        String alias = "a" + ada.name();
+        api.call(root, "account alias", "account", ada.name(), "alias", alias).ok();
+        var byAlias = new JmapUser(api, alias, ada.account());
+        assertTrue(byAlias.session().path("accounts").has(ada.account()));
+        api.call(root, "account alias", "remove", true, "account", ada.name(), "alias", alias).ok();
+        assertEquals(401, byAlias.post("{}").status());
 
-@Test
-void aNameOpensOnlyTheAccountThatHasItNow() {
-String alias = "a" + ada.name();
-api.call(root, "account alias", "account", ada.name(), "alias", alias).ok();
-var byAlias = new JmapUser(api, alias, ada.account());
-assertTrue(byAlias.session().path("accounts").has(ada.account()));
-api.call(root, "account alias", "remove", true, "account", ada.name(), "alias", alias).ok();
-assertEquals(401, byAlias.post("{}").status());
+        assertTrue(ada.session().path("accounts").has(ada.account()));
+        var _ = rename(ada, "old" + ada.name());
+        JmapUser successor = addNamed(ada.name());
+        assertTrue(ada.session().path("accounts").has(successor.account()));
+    }
 
-assertTrue(ada.session().path("accounts").has(ada.account()));
-var _ = rename(ada, "old" + ada.name());
-JmapUser successor = addNamed(ada.name());
-assertTrue(ada.session().path("accounts").has(successor.account()));}
+    @Test
+    void aFrontEndThatMissedARenameEndsTheLoginItself() {
+        var directory = api.server.node().orElseThrow().core().accounts().store().directory();
+        DirectoryEntry entry = directory.find(new LoginName(ada.name())).orElseThrow();
+        var _ = directory.replace(entry, entry.with(new LoginName("m" + ada.name()), Set.of()));
+        var _ = ada.session(); // instead of five minutes
+        assertEquals(401, ada.post("{}").status());
+    }
 
-@Test
-void aFrontEndThatMissedARenameEndsTheLoginItself() {
-var directory = api.server.node().orElseThrow().core().accounts().store().directory();
-DirectoryEntry entry = directory.find(new LoginName(ada.name())).orElseThrow();
-var _ = directory.replace(entry, entry.with(new LoginName("m" + ada.name()), Set.of()));
-var _ = ada.session(); // instead of five minutes
-assertEquals(401, ada.post("{}").status());}
+    @Test
+    void identitiesOutliveARename() {
+        assertEquals(
+                "", ada.update("Identity", identity(), "name: 'Ada', textSignature: 'Regards'"));
+        var _ = ada.create("Identity", "email: '" + ada.name() + "', textSignature: 'Yours'");
+        JmapUser king = rename(ada, "king" + ada.name());
+        JsonNode found = king.call("Identity/get", "");
+        assertEquals(List.of(king.name(), king.name()), found.findValuesAsText("email"));
+        assertEquals(List.of("Ada", ""), found.findValuesAsText("name"));
+        assertEquals(List.of("Regards", "Yours"), found.findValuesAsText("textSignature"));
+    }
 
-@Test
-void identitiesOutliveARename() {
-assertEquals("", ada.update("Identity", identity(), "name: 'Ada', textSignature: 'Regards'"));
-var _ = ada.create("Identity", "email: '" + ada.name() + "', textSignature: 'Yours'");
-JmapUser king = rename(ada, "king" + ada.name());
-JsonNode found = king.call("Identity/get", "");
-assertEquals(List.of(king.name(), king.name()), found.findValuesAsText("email"));
-assertEquals(List.of("Ada", ""), found.findValuesAsText("name"));
-assertEquals(List.of("Regards", "Yours"), found.findValuesAsText("textSignature"));}
+    /** RFC 6531 §3.2 */
+    @Test
+    void internationalDomainsNeedNoSmtpUtf8() {
+        JmapUser user = addNamed("ada@bücher.example");
+        assertEquals("", sendAs(user, user.name()));
+        String imported =
+                ada.call(
+                                "Email/import",
+                                "emails: {a: {blobId: '"
+                                        + ada.upload(
+                                                "From: "
+                                                        + ada.name()
+                                                        + "\r\nTo: b@x, info@bücher.example\r\n\r\n")
+                                        + "', "
+                                        + ada.into("Drafts")
+                                        + "}}")
+                        .at("/created/a/id")
+                        .asText();
+        assertEquals("", send("identityId: '" + identity() + "', emailId: '" + imported + "'"));
+        assertEquals(2, relay.accepted().size());
+        for (SmtpSink.Mail it : relay.accepted()) {
+            assertTrue(it.mail().endsWith(">"), it.mail());
+            assertTrue(
+                    it.text().contains("@xn--bcher-kva.example")
+                            && !it.text().contains("culver.invalid"),
+                    it.text());
+        }
+    }
 
-/** RFC 6531 §3.2 */
-@Test
-void internationalDomainsNeedNoSmtpUtf8() {
-JmapUser user = addNamed("ada@bücher.example");
-assertEquals("", sendAs(user, user.name()));
-String imported = ada.call("Email/import", "emails: {a: {blobId: '" + ada.upload("From: " + ada.name() + "\r\nTo: b@x, info@bücher.example\r\n\r\n") + "', " + ada.into("Drafts") + "}}").at("/created/a/id").asText();
-assertEquals("", send("identityId: '" + identity() + "', emailId: '" + imported + "'"));
-assertEquals(2, relay.accepted().size());
-for (SmtpSink.Mail it : relay.accepted()) {
-assertTrue(it.mail().endsWith(">"), it.mail());
-assertTrue(it.text().contains("@xn--bcher-kva.example") && !it.text().contains("culver.invalid"), it.text());}}
+    /** RFC 2231 §3 */
+    @ParameterizedTest
+    @CsvSource({"報告, 55", "я, 170", "a😀 %;, 50", "a, 255"})
+    void longFileNamesAreContinued(String piece, int count) {
+        String name = piece.repeat(count) + ".pdf";
+        String email =
+                ada.create(
+                        "Email",
+                        ada.into("Drafts")
+                                + ", from: [{email: '"
+                                + ada.name()
+                                + "'}], to: [{email: 'b@x'}], attachments: [{blobId: '"
+                                + ada.upload("a")
+                                + "', name: '"
+                                + name
+                                + "'}]");
+        assertEquals(
+                name,
+                ada.email(email, "properties: ['attachments']").at("/attachments/0/name").asText());
+        assertEquals("", send("identityId: '" + identity() + "', emailId: '" + email + "'"));
+        assertEquals(
+                List.of(),
+                relay.accepted().getFirst().text().lines().filter(it -> it.length() > 78).toList());
+    }
 
-/** RFC 2231 §3 */
-@ParameterizedTest
-@CsvSource({"報告, 55", "я, 170", "a😀 %;, 50", "a, 255"})
-void longFileNamesAreContinued(String piece, int count) {
-String name = piece.repeat(count) + ".pdf";
-String email = ada.create("Email", ada.into("Drafts") + ", from: [{email: '" + ada.name() + "'}], to: [{email: 'b@x'}], attachments: [{blobId: '" + ada.upload("a") + "', name: '" + name + "'}]");
-assertEquals(name, ada.email(email, "properties: ['attachments']").at("/attachments/0/name").asText());
-assertEquals("", send("identityId: '" + identity() + "', emailId: '" + email + "'"));
-assertEquals(List.of(), relay.accepted().getFirst().text().lines().filter(it -> it.length() > 78).toList());}
-
-/** RFC 8621 §7.5 */
-@Test
-void namesARecipientThatTheRelayDefers() {
-relay.reply("RCPT TO:<c@", () -> "450 4.1.2 Domain not found");
-assertEquals("invalidRecipients c@x", send(of("From: ADA~To: b@x, c@x, d@x")));
-assertEquals(List.of(), relay.accepted());}
-
+    /** RFC 8621 §7.5 */
+    @Test
+    void namesARecipientThatTheRelayDefers() {
+        relay.reply("RCPT TO:<c@", () -> "450 4.1.2 Domain not found");
+        assertEquals("invalidRecipients c@x", send(of("From: ADA~To: b@x, c@x, d@x")));
+        assertEquals(List.of(), relay.accepted());
+    }
 }

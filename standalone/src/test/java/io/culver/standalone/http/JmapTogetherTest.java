@@ -242,7 +242,7 @@ class JmapTogetherTest extends JmapFixture {
                                 "new" + ada.name())
                         .ok();
         assertEquals(401, ada.post("{}").status());
-var renamed = new JmapUser(api, "new" + ada.name(), ada.account());
+        var renamed = new JmapUser(api, "new" + ada.name(), ada.account());
         assertEquals(
                 "forbiddenFrom",
                 renamed.tryCreate(

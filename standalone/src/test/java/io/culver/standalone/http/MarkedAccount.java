@@ -60,7 +60,7 @@ final class MarkedAccount {
         setUp();
         useImap();
         call("mailbox sender", "account", NAME, "user", NEIGHBOUR);
-useFilters();
+        useFilters();
         useJmap(pushes);
         useConsole();
         raiseAlarm();

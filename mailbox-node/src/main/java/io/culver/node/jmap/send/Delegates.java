@@ -12,6 +12,7 @@ import io.culver.model.MailException;
 import io.culver.node.api.Table;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -25,15 +26,19 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
      * One user. The account decides, so the right does not pass to the next holder of the name.
      *
      * @param name as it was given
-     * @param account absent if nobody had the name, which users must not learn
+     * @param id of their account; absent if nobody had the name, which users must not learn
      */
-    public record Delegate(LoginName name, Optional<AccountId> account) {
+    public record Delegate(LoginName name, Optional<String> id) {
+        Optional<AccountId> account() {
+            return id.map(Delegates::parse);
+        }
+
         boolean isOf(AccountId user) {
-            return account.equals(Optional.of(user));
+            return account().equals(Optional.of(user));
         }
 
         boolean matches(Delegate other) {
-            return name.equals(other.name) || other.account.filter(this::isOf).isPresent();
+            return name.equals(other.name) || other.account().filter(this::isOf).isPresent();
         }
     }
 
@@ -43,7 +48,7 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
      * @param owners where to look for the user's own rights. Written first and deleted last, so it
      *     may have too many
      */
-    public record Row(List<Delegate> delegates, List<AccountId> owners) {
+    public record Row(List<Delegate> delegates, List<String> owners) {
         private static final Row NONE = new Row(List.of(), List.of());
     }
 
@@ -60,7 +65,7 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
     /** The delegates of an account that exist now. */
     public List<DirectoryEntry> users(AccountId owner) {
         return row(owner).delegates.stream()
-                .flatMap(it -> it.account.flatMap(this::entry).stream())
+                .flatMap(it -> it.account().flatMap(this::entry).stream())
                 .distinct()
                 .toList();
     }
@@ -68,6 +73,7 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
     /** The accounts whose delegate a user is. */
     public List<DirectoryEntry> owners(AccountId user) {
         return row(user).owners.stream()
+                .map(Delegates::parse)
                 .filter(it -> has(it, user))
                 .flatMap(it -> entry(it).stream())
                 .toList();
@@ -80,7 +86,7 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
     /** Can be repeated. Fails with {@code LIMIT}. */
     public void add(DirectoryEntry owner, LoginName name) {
         Optional<DirectoryEntry> user = directory.find(name);
-        var added = new Delegate(name, user.map(DirectoryEntry::account));
+        var added = new Delegate(name, user.map(it -> it.account().toString()));
         UnaryOperator<Row> adding =
                 row ->
                         new Row(
@@ -95,7 +101,7 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
             names.record(user.get().account(), user.get().login());
             change(
                     user.get().account(),
-                    row -> new Row(row.delegates, plus(row.owners, owner.account())));
+                    row -> new Row(row.delegates, plus(row.owners, owner.account().toString())));
         }
         changeDelegates(owner.account(), adding);
     }
@@ -105,7 +111,7 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
      * right.
      */
     public boolean remove(AccountId owner, LoginName name) {
-        var named = new Delegate(name, directory.find(name).map(DirectoryEntry::account));
+        var named = new Delegate(name, directory.find(name).map(it -> it.account().toString()));
         boolean wasGiven = row(owner).delegates.stream().anyMatch(it -> it.matches(named));
         removeIf(owner, it -> it.matches(named));
         return wasGiven;
@@ -114,8 +120,8 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
     /** Removes an erased account from the rows of all others. */
     public void forget(AccountId account) {
         Row row = row(account);
-        row.owners.forEach(owner -> removeIf(owner, it -> it.isOf(account)));
-        row.delegates.forEach(it -> it.account.ifPresent(user -> unlink(user, account)));
+        row.owners.forEach(owner -> removeIf(parse(owner), it -> it.isOf(account)));
+        row.delegates.forEach(it -> it.account().ifPresent(user -> unlink(user, account)));
     }
 
     private void removeIf(AccountId owner, Predicate<Delegate> isRemoved) {
@@ -126,12 +132,12 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
         List<Delegate> before = row(owner).delegates;
         change(owner, change);
         for (Delegate gone : without(before, row(owner).delegates::contains)) {
-            gone.account.filter(it -> !has(owner, it)).ifPresent(it -> unlink(it, owner));
+            gone.account().filter(it -> !has(owner, it)).ifPresent(it -> unlink(it, owner));
         }
     }
 
     private void unlink(AccountId user, AccountId owner) {
-        change(user, row -> new Row(row.delegates, without(row.owners, owner::equals)));
+        change(user, row -> new Row(row.delegates, without(row.owners, owner.toString()::equals)));
     }
 
     private static <T> List<T> without(List<T> all, Predicate<T> isRemoved) {
@@ -173,5 +179,9 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
 
     private Table<Row> table(AccountId account) {
         return new Table<>(registry, SendingSections.DELEGATES.of(account), Row.class);
+    }
+
+    private static AccountId parse(String id) {
+        return new AccountId(UUID.fromString(id));
     }
 }
