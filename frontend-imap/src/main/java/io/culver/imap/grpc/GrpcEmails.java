@@ -351,4 +351,9 @@ final class GrpcEmails implements AccountEmails {
             return FOREIGN;
         }
     }
+
+    @Override
+    public EmailId storedId(EmailId shown) {
+        return new EmailId(stored(shown));
+    }
 }

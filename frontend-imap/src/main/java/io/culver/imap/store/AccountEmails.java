@@ -40,6 +40,12 @@ public interface AccountEmails {
     /** For the user's own account only. */
     UserServices user();
 
+    /**
+     * The id of an email in its own account, for {@link UserServices#submit}. Guests see another
+     * one.
+     */
+    EmailId storedId(EmailId shown);
+
     /** To a guest, none is subscribed: their own account has their subscriptions. */
     List<EmailMailbox> mailboxes(boolean withCounts);
 

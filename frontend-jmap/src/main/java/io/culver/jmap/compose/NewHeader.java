@@ -39,10 +39,7 @@ final class NewHeader {
                 (name.isAll() ? value.list() : List.of(value))
                         .stream()
                                 .map(it -> {
-                                    String lines =
-                                            name.form() == HeaderName.Form.RAW
-                                                    ? lines(name, it)
-                                                    : PortableAddresses.inField(lines(name, it));
+                                    String lines = portableLines(name, it);
                                     return it.json().isArray() && it.json().isEmpty() ? "" : lines;
                                 })
                                 .collect(Collectors.joining()));
@@ -85,6 +82,11 @@ final class NewHeader {
 
     byte[] octets() {
         return (String.join("", fields.values()) + "\r\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String portableLines(HeaderName name, Given value) {
+        String lines = lines(name, value);
+        return name.form() == HeaderName.Form.RAW ? lines : PortableAddresses.inField(lines);
     }
 
     private static String lines(HeaderName name, Given it) {

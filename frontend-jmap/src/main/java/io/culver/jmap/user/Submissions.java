@@ -139,7 +139,7 @@ public final class Submissions {
                     request.user()
                             .submit(
                                     request.sendingAccount(call.arguments()),
-                                    email.orElseThrow().id(),
+                                    call.account().storedId(email.orElseThrow().id()),
                                     identity.orElseThrow().path("email").asText(),
                                     envelope);
         } catch (MailException failure) {

@@ -98,7 +98,6 @@ public final class EmailView {
         return readable;
     }
 
-    /** Guests see no special uses. */
     Optional<MailboxId> trash() {
         return readable.values().stream()
                 .filter(it ->

@@ -39,4 +39,13 @@ abstract class JmapFixture {
     void stop() {
         api.close();
     }
+
+    JmapUser rename(JmapUser user, String name) {
+        api.call(root, "account rename", "account", user.name(), "newName", name).ok();
+        return new JmapUser(api, name, user.account());
+    }
+
+    JmapUser addNamed(String name) {
+        return rename(JmapUser.add(api, root), name);
+    }
 }

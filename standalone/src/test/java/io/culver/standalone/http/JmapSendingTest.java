@@ -10,9 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.culver.accounts.store.DirectoryEntry;
-import io.culver.model.LoginName;
-import io.culver.node.jmap.send.Delegates;
 import io.culver.standalone.server.LookupClient;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.ReservedPort;
@@ -23,7 +20,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -351,15 +347,6 @@ class JmapSendingTest extends JmapFixture {
                 root, "mailbox sender", "account", ada.name(), "user", user, "remove", !isAllowed);
     }
 
-    private JmapUser rename(JmapUser user, String name) {
-        api.call(root, "account rename", "account", user.name(), "newName", name).ok();
-        return new JmapUser(api, name, user.account());
-    }
-
-    private JmapUser addNamed(String name) {
-        return rename(JmapUser.add(api, root), name);
-    }
-
     @Test
     void aDetailIsAllowedUnlessItIsAnotherAccountsName() throws IOException {
         String shop = ada.name().replace("@", "+shop@");
@@ -395,12 +382,9 @@ class JmapSendingTest extends JmapFixture {
         assertEquals("", guest.tryCreate("EmailSubmission", shared) + sendAs(bob, ada.name()));
         assertEquals("MAIL FROM:<" + ada.name() + ">", relay.accepted().getFirst().mail());
         assertEquals("forbiddenFrom", sendAs(ada, bob.name()));
-        String hidden = ada.append("INBOX", "From: " + ada.name() + "\nTo: b@x\n\n");
-        assertEquals(
-                "invalidProperties emailId",
-                guest.tryCreate(
-                        "EmailSubmission",
-                        "identityId: '" + identity() + "', emailId: '" + hidden + "'"));
+        ada.imap("SETACL Sent " + bob.name() + " lr", "SETACL Drafts " + bob.name() + " l");
+        assertEquals("invalidProperties emailId", guest.tryCreate("EmailSubmission", shared));
+        ada.imap("SETACL Drafts " + bob.name() + " lr");
 
         letSend(bob.name(), false).ok();
         assertEquals("invalidProperties identityId", guest.tryCreate("EmailSubmission", shared));
@@ -443,61 +427,6 @@ class JmapSendingTest extends JmapFixture {
             assertEquals("forbiddenFrom", sendAs(bob, ada.name()), form);
         }
         assertTrue(own.get("/safety").body().contains("Right to send withdrawn"));
-    }
-
-    @Test
-    void delegatesAreSingleUsersAndBoundedAndErased() {
-        for (String wrong : List.of("anyone", "$team", ada.name(), "nobody@example.org")) {
-            assertEquals(4, letSend(wrong, true).status() / 100, wrong);
-        }
-        JmapUser bob = JmapUser.add(api, root);
-        letSend(bob.name(), true).ok();
-        var core = api.server.node().orElseThrow().core();
-        Delegates delegates = Delegates.of(core.accounts());
-        DirectoryEntry owner = core.accounts().accounts().names().entry(new LoginName(ada.name()));
-        IntStream.range(1, 50).forEach(it -> delegates.add(owner, new LoginName("unknown" + it)));
-        String next = JmapUser.add(api, root).name();
-        assertTrue(letSend(next, true).body().contains("50 senders"));
-
-        api.call(root, "account delete", "account", bob.name()).ok();
-        api.awaited(root, api.call(root, "site erase", "account", bob.name())).ok();
-        letSend(next, true).ok();
-    }
-
-    @Test
-    void aNameOpensOnlyTheAccountThatHasItNow() {
-        String alias = "a" + ada.name();
-        api.call(root, "account alias", "account", ada.name(), "alias", alias).ok();
-        var byAlias = new JmapUser(api, alias, ada.account());
-        assertTrue(byAlias.session().path("accounts").has(ada.account()));
-        api.call(root, "account alias", "remove", true, "account", ada.name(), "alias", alias).ok();
-        assertEquals(401, byAlias.post("{}").status());
-
-        assertTrue(ada.session().path("accounts").has(ada.account()));
-        var _ = rename(ada, "old" + ada.name());
-        JmapUser successor = addNamed(ada.name());
-        assertTrue(ada.session().path("accounts").has(successor.account()));
-    }
-
-    @Test
-    void aFrontEndThatMissedARenameEndsTheLoginItself() {
-        var directory = api.server.node().orElseThrow().core().accounts().store().directory();
-        DirectoryEntry entry = directory.find(new LoginName(ada.name())).orElseThrow();
-        var _ = directory.replace(entry, entry.with(new LoginName("m" + ada.name()), Set.of()));
-        var _ = ada.session(); // instead of five minutes
-        assertEquals(401, ada.post("{}").status());
-    }
-
-    @Test
-    void identitiesOutliveARename() {
-        assertEquals(
-                "", ada.update("Identity", identity(), "name: 'Ada', textSignature: 'Regards'"));
-        var _ = ada.create("Identity", "email: '" + ada.name() + "', textSignature: 'Yours'");
-        JmapUser king = rename(ada, "king" + ada.name());
-        JsonNode found = king.call("Identity/get", "");
-        assertEquals(List.of(king.name(), king.name()), found.findValuesAsText("email"));
-        assertEquals(List.of("Ada", ""), found.findValuesAsText("name"));
-        assertEquals(List.of("Regards", "Yours"), found.findValuesAsText("textSignature"));
     }
 
     /** RFC 6531 §3.2 */

@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.node.api.StoredFile;
 import io.culver.node.past.RestoreMailboxes;
+import io.culver.node.jmap.send.Delegates;
 import io.culver.node.transfer.PackAccount;
 import io.culver.node.transfer.UnpackAccount;
 import io.culver.testkit.imap.ImapClient;
@@ -29,6 +31,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -283,5 +288,68 @@ class JmapTogetherTest extends JmapFixture {
             assertEquals(201, ada.upload(HttpRequest.BodyPublishers.ofByteArray(largest)).status());
         }
         assertEquals(404, api.send(ada.download(oldest)).status());
+    }
+
+    @Test
+    void aNameOpensOnlyTheAccountThatHasItNow() {
+        String alias = "a" + ada.name();
+        api.call(root, "account alias", "account", ada.name(), "alias", alias).ok();
+        var byAlias = new JmapUser(api, alias, ada.account());
+        assertTrue(byAlias.session().path("accounts").has(ada.account()));
+        api.call(root, "account alias", "remove", true, "account", ada.name(), "alias", alias).ok();
+        assertEquals(401, byAlias.post("{}").status());
+
+        assertTrue(ada.session().path("accounts").has(ada.account()));
+        var _ = rename(ada, "old" + ada.name());
+        JmapUser successor = addNamed(ada.name());
+        assertTrue(ada.session().path("accounts").has(successor.account()));
+    }
+
+    @Test
+    void aFrontEndThatMissedARenameEndsTheLoginItself() {
+        var directory = api.server.node().orElseThrow().core().accounts().store().directory();
+        DirectoryEntry entry = directory.find(new LoginName(ada.name())).orElseThrow();
+        var _ = directory.replace(entry, entry.with(new LoginName("m" + ada.name()), Set.of()));
+        var _ = ada.session(); // instead of five minutes
+        assertEquals(401, ada.post("{}").status());
+    }
+
+    @Test
+    void identitiesOutliveARename() {
+        assertEquals(
+                "",
+                ada.update(
+                        "Identity",
+                        ada.call("Identity/get", "").at("/list/0/id").asText(),
+                        "name: 'Ada', textSignature: 'Regards'"));
+        var _ = ada.create("Identity", "email: '" + ada.name() + "', textSignature: 'Yours'");
+        JmapUser king = rename(ada, "king" + ada.name());
+        JsonNode found = king.call("Identity/get", "");
+        assertEquals(List.of(king.name(), king.name()), found.findValuesAsText("email"));
+        assertEquals(List.of("Ada", ""), found.findValuesAsText("name"));
+        assertEquals(List.of("Regards", "Yours"), found.findValuesAsText("textSignature"));
+    }
+
+    @Test
+    void delegatesAreSingleUsersAndBoundedAndErased() {
+        for (String wrong : List.of("anyone", "$team", ada.name(), "nobody@example.org")) {
+            assertEquals(4, letSend(wrong).status() / 100, wrong);
+        }
+        JmapUser bob = JmapUser.add(api, root);
+        letSend(bob.name()).ok();
+        var core = api.server.node().orElseThrow().core();
+        Delegates delegates = Delegates.of(core.accounts());
+        DirectoryEntry owner = core.accounts().accounts().names().entry(new LoginName(ada.name()));
+        IntStream.range(1, 50).forEach(it -> delegates.add(owner, new LoginName("unknown" + it)));
+        String next = JmapUser.add(api, root).name();
+        assertTrue(letSend(next).body().contains("50 senders"));
+
+        api.call(root, "account delete", "account", bob.name()).ok();
+        api.awaited(root, api.call(root, "site erase", "account", bob.name())).ok();
+        letSend(next).ok();
+    }
+
+    private ServedApi.Answer letSend(String user) {
+        return api.call(root, "mailbox sender", "account", ada.name(), "user", user);
     }
 }

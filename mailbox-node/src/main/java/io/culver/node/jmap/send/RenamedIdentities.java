@@ -27,29 +27,21 @@ public record RenamedIdentities(SendingRights rights, AccountOwners owners) {
 
     /** Does not fail: also an account that takes no changes can be renamed. */
     public void follow(DirectoryEntry before, DirectoryEntry after) {
-        if (before.login().equals(after.login())) {
+        if (!before.login().equals(after.login())) {
+            attempt(after, () -> carryForAll(before, after));
+        }
+    }
+
+    private void carryForAll(DirectoryEntry before, DirectoryEntry after) {
+        List<String> former = rights.ownAddresses(before);
+        List<String> present = rights.ownAddresses(after);
+        if (former.isEmpty() || present.isEmpty()) {
             return;
         }
-        attempt(
-                after,
-                () -> {
-                    List<String> former = rights.ownAddresses(before);
-                    List<String> present = rights.ownAddresses(after);
-                    if (former.isEmpty() || present.isEmpty()) {
-                        return;
-                    }
-                    Consumer<DirectoryEntry> carrying =
-                            user ->
-                                    attempt(
-                                            user,
-                                            () ->
-                                                    carry(
-                                                            user.account(),
-                                                            former.getFirst(),
-                                                            present));
-                    carrying.accept(after);
-                    rights.delegates().users(after.account()).forEach(carrying);
-                });
+        Consumer<DirectoryEntry> carrying =
+                user -> attempt(user, () -> carry(user.account(), former.getFirst(), present));
+        carrying.accept(after);
+        rights.delegates().users(after.account()).forEach(carrying);
     }
 
     private static void attempt(DirectoryEntry user, Runnable step) {
