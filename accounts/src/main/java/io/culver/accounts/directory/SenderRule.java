@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /**
  * Who may send under which address, through the MTA and by JMAP: the account that has the address,
- * with any detail, and its delegates. ADR 0095
+ * with any detail, and its delegates. ADR 0096
  */
 public final class SenderRule {
     private final Recipients recipients;

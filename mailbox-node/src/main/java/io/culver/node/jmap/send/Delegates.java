@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The users whom an account lets send under its addresses. ADR 0095 */
+/** The users whom an account lets send under its addresses. ADR 0096 */
 public record Delegates(Registry registry, AccountDirectory directory, LoginsByAccountId names) {
     /** Of one account, and the accounts for which one user sends. A lookup reads each of them. */
     static final int MOST = 50;
