@@ -102,6 +102,7 @@ public final class EmailPatches extends EmailPlan {
             return new Result(
                     rest.oldState().equals(first.state().toString()) ? first.oldState() : "",
                     rest.state(),
+                    rest.seq(),
                     rest.refused(),
                     true);
         } catch (MailException _) {
