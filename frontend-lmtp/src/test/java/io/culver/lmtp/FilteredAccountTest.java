@@ -130,13 +130,15 @@ class FilteredAccountTest {
         MailException missing =
                 assertThrows(
                         MailException.class,
-                        () -> accounts.store(ada.account(), SPAM, flags, id, message));
+                        () ->
+                                accounts.store(
+                                        ada.account(), SPAM, flags, id, message, Optional.empty()));
         assertEquals(MailError.NO_SUCH_TARGET, missing.error());
 
         accounts.create(ada.account(), SPAM, Optional.of(SpecialUse.JUNK));
         accounts.create(ada.account(), SPAM, Optional.empty());
-        accounts.store(ada.account(), SPAM, flags, id, message);
-        accounts.store(ada.account(), SPAM, flags, id, message);
+        accounts.store(ada.account(), SPAM, flags, id, message, Optional.empty());
+        accounts.store(ada.account(), SPAM, flags, id, message, Optional.empty());
 
         assertEquals(
                 List.of("Subject: a\r\n\r\nText\r\n"),
