@@ -1,6 +1,8 @@
 package io.culver.node.jmap;
 
+import io.culver.accounts.AccountService;
 import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
@@ -24,6 +26,7 @@ import io.culver.node.jmap.push.PushSubscriptions;
 import io.culver.node.jmap.push.PushedStates;
 import io.culver.node.jmap.push.RefusalLog;
 import io.culver.node.jmap.push.VapidKey;
+import io.culver.node.jmap.send.Delegates;
 import io.culver.node.jmap.send.EmailSender;
 import io.culver.node.jmap.send.RenamedIdentities;
 import io.culver.node.jmap.send.SendingRights;
@@ -54,7 +57,7 @@ public record JmapTopic(
         var uploads = new UploadedBlobs(files, registry, node.clock());
         var counts = new SentCounts(registry, relay.recipientsPerHour());
         NameForms forms = core.accounts().forms();
-        var rights = SendingRights.of(core.accounts());
+        var rights = sendingRights(core.accounts());
         rights.rule().delegateBy(rights.delegates()::users);
         core.accounts()
                 .accounts()
@@ -128,5 +131,15 @@ public record JmapTopic(
     @Override
     public void close() {
         http.close();
+    }
+
+    public static SendingRights sendingRights(AccountService accounts) {
+        AccountStore store = accounts.store();
+        return new SendingRights(
+                store.directory(),
+                accounts.forms(),
+                accounts.appPasswords(),
+                accounts.recipients().senderRule(),
+                new Delegates(store.registry(), store.directory(), accounts.names()));
     }
 }

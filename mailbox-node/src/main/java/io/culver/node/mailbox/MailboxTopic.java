@@ -49,7 +49,10 @@ public record MailboxTopic(
                 access.access(),
                 access.ownPassword(),
                 givenShares(core),
-                Delegates.of(core.accounts()),
+                new Delegates(
+                        core.accounts().store().registry(),
+                        core.accounts().store().directory(),
+                        core.accounts().names()),
                 trail);
     }
 

@@ -12,6 +12,7 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.node.api.StoredFile;
+import io.culver.node.jmap.JmapTopic;
 import io.culver.node.jmap.send.Delegates;
 import io.culver.node.past.RestoreMailboxes;
 import io.culver.node.transfer.PackAccount;
@@ -336,7 +337,7 @@ class JmapTogetherTest extends JmapFixture {
         JmapUser bob = JmapUser.add(api, root);
         letSend(bob.name()).ok();
         var core = api.server.node().orElseThrow().core();
-        Delegates delegates = Delegates.of(core.accounts());
+        Delegates delegates = JmapTopic.sendingRights(core.accounts()).delegates();
         DirectoryEntry owner = core.accounts().accounts().names().entry(new LoginName(ada.name()));
         IntStream.range(1, 50).forEach(it -> delegates.add(owner, new LoginName("unknown" + it)));
         String next = JmapUser.add(api, root).name();

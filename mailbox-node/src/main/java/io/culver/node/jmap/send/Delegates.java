@@ -1,6 +1,5 @@
 package io.culver.node.jmap.send;
 
-import io.culver.accounts.AccountService;
 import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
@@ -50,11 +49,6 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
      */
     public record Row(List<Delegate> delegates, List<String> owners) {
         private static final Row NONE = new Row(List.of(), List.of());
-    }
-
-    public static Delegates of(AccountService accounts) {
-        return new Delegates(
-                accounts.store().registry(), accounts.store().directory(), accounts.names());
     }
 
     /** The names under which an account has given the right. */

@@ -1,6 +1,5 @@
 package io.culver.node.jmap.send;
 
-import io.culver.accounts.AccountService;
 import io.culver.accounts.credential.AppPasswords;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.directory.SenderRule;
@@ -24,14 +23,6 @@ public record SendingRights(
         AppPasswords appPasswords,
         SenderRule rule,
         Delegates delegates) {
-    public static SendingRights of(AccountService accounts) {
-        return new SendingRights(
-                accounts.store().directory(),
-                accounts.forms(),
-                accounts.appPasswords(),
-                accounts.recipients().senderRule(),
-                Delegates.of(accounts));
-    }
 
     /** Fails with {@code PERMISSION_DENIED} if the account has lost the name of the login. */
     public DirectoryEntry entry(Identity login) {

@@ -11,7 +11,7 @@ import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
 import io.culver.model.MailboxName;
-import io.culver.node.jmap.send.SendingRights;
+import io.culver.node.jmap.JmapTopic;
 import io.culver.node.sieve.VacationNotes;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -64,7 +64,7 @@ class PushSenderTest extends PushFixture {
                 subscriptionsIn(registry),
                 new PushedStates(
                         owners,
-                        SendingRights.of(core.accounts()),
+                        JmapTopic.sendingRights(core.accounts()),
                         new VacationNotes(owners, forms)));
     }
 
