@@ -2,6 +2,7 @@ package io.culver.standalone.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.testkit.net.LmtpClient;
@@ -33,6 +34,7 @@ account consent give ada
 domain add full.example --max-accounts=1
 mailbox create ada A/B
 mailbox create ada Empty
+mailbox sender bob ada
 administrator add gone
 administrator add renewed
 receiver add gone
@@ -47,6 +49,9 @@ account quota ada --messages=70 --storage=unlimited
 account retention ada 60h
 account expiry ada --junk=3d
 account person ada Lovelace
+mailbox sender bob ada --remove
+mailbox sender ada bob
+account demand password ada on
 account names bob --separator=. --prefix=INBOX.
 account shared bob on
 account acts-for-others bob on
@@ -94,6 +99,7 @@ receiver add added --kind=arrived
             deliver(next);
             next.must("account add eve@full.example --password=PASSWORD");
             next.must("administrator renew gone");
+            next.must("mailbox sender bob eve@full.example");
 
             Site.Ended unwritable =
                     next.run("site rescue --preview --commands=" + folder.resolve("script/below"));
@@ -115,6 +121,10 @@ receiver add added --kind=arrived
                     (next.must("administrator list") + next.must("receiver list")).contains("gone"),
                     said);
             assertNamesWhatIsLost(said);
+            String senders = next.must("mailbox shares bob");
+            assertTrue(senders.contains("eve@") && !senders.contains("ada"), senders);
+            assertNotEquals(
+                    next.must("account demand show bob"), next.must("account demand show ada"));
             run(file, next);
             for (String shown :
                     List.of(

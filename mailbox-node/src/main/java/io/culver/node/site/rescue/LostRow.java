@@ -83,7 +83,15 @@ record LostRow(
             case SUSPENSION -> unlessChanged(this::suspension);
             case GROUP_ADDRESS -> unlessChanged(this::groupAddress);
             case PERSON -> person();
+            case SENDERS -> access().map(LostAccess::senders).orElse(List.of());
+            case DEMANDS -> access().map(LostAccess::demands).orElse(List.of());
         };
+    }
+
+    private Optional<LostAccess> access() {
+        return rescue.here()
+                .entry(SiteRecords.id(key.name()))
+                .map(it -> new LostAccess(rescue, it, own, there));
     }
 
     private List<LostChange> unlessChanged(Supplier<List<LostChange>> changes) {

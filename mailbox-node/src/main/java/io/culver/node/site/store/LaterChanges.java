@@ -226,6 +226,9 @@ public final class LaterChanges {
         }
         if (kind.get() == SettingRow.PERSON) {
             noteIfLive(SiteRecords.id(row.name()), PERSON);
+        } else if (kind.get() == SettingRow.SENDERS || kind.get() == SettingRow.DEMANDS) {
+            AccessRows.differences(kind.get(), Optional.of(row.value()), next)
+                    .forEach(it -> noteIfLive(SiteRecords.id(row.name()), it));
         } else {
             note(key.id(), part);
         }

@@ -16,7 +16,9 @@ public enum SettingRow {
     BRAND("domain-brand @.*"),
     SUSPENSION("suspended-domains"),
     GROUP_ADDRESS("group-addresses @.*"),
-    PERSON("person-...");
+    PERSON("person-..."),
+    SENDERS("journal-senders-..."),
+    DEMANDS("journal-demands-...");
 
     private final Pattern sections;
 
