@@ -2,18 +2,22 @@
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
 @import io.culver.node.api.TextForms
+@import io.culver.node.past.Recovery
 @import io.culver.node.past.ShowRow
 @import io.culver.node.past.TimelineRow
 @import io.culver.node.past.UndoRow
+@import java.util.List
 @param Visit v
 @param Words t
 @param ShowRow.Page page
+@param List<Recovery.Shortage> shortages
 @param boolean isShown
 !{var sentences = new Sentences(t);}
 !{var id = v.form().entered("row");}
 !{var mayTick = v.may(UndoRow.class) && page.rows().stream().anyMatch(it -> it.offered() != TimelineRow.Offer.NONE && it.kind() != TimelineRow.Kind.MAILBOX_RENAMED);}
 !{var removes = page.rows().stream().anyMatch(it -> it.offered() == TimelineRow.Offer.ASK);}
 @template.part.page(v, title = "messages.title", content = @`
+    @template.part.shortages(v, shortages)
     <div class="card">
         <ul class="list-group list-group-flush">
             @for(var it : page.rows())@template.part.row(v, it, false)@endfor

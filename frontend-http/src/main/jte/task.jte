@@ -45,8 +45,9 @@
         </div>
     @elseif(noRoom != null)
         @template.part.shortages(v, noRoom.shortages())
+        @if(noRoom.owner().isPresent())<p>${t.say("task.no-room.owner", noRoom.owner().get())}</p>@endif
         <p>${t.text("task.no-room")}</p>
-        <p><a class="btn btn-primary" href="${Link.to("/timeline/row", "account", task.account(), "row", noRoom.row())}">${t.text("task.choose")}</a></p>
+        <p><a class="btn btn-primary" href="${Link.to("/timeline/row", "account", task.account(), "row", noRoom.row(), "full", "yes")}">${t.text("task.choose")}</a></p>
     @elseif(failure != null)
         @template.part.failure(v, failure)
         @if(task.done() > 0)<p>${t.say("task.partly", task.done(), task.total())}</p>@endif

@@ -64,6 +64,12 @@ def by_openid(trial, you):
 
 def after_a_lock_out(_, you):
     """The session at the provider counts only until then."""
+    # The provider has revoked its grant, as a code was used twice.
+    you.press("Use single sign-on")
+    you.fill(name=OLIVIA)
+    you.press("Sign in")
+    you.reads("Log out")
+    you.press("Log out")
     you.press("Use single sign-on")
     you.reads("Log out")
     you.open("/safety/lock-out")

@@ -2,6 +2,7 @@ package io.culver.model.login;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -44,6 +45,8 @@ public record ProgramName(String name, Optional<String> version, Optional<String
                     new Sign("CrOS", "ChromeOS"),
                     new Sign("Linux", "Linux"));
 
+    private static final Pattern PRODUCT = Pattern.compile("([\\w.-]+)/(\\d\\S*)");
+
     private static final Pattern FILLER =
             Pattern.compile(" (AppleWebKit|Safari|Mobile)/\\S+| \\(KHTML, like Gecko\\)");
 
@@ -54,6 +57,13 @@ public record ProgramName(String name, Optional<String> version, Optional<String
     public static ProgramName of(String stored) {
         if (stored.startsWith(BROWSER)) {
             return ofBrowser(stored);
+        }
+        Matcher product = PRODUCT.matcher(stored);
+        if (product.lookingAt()) {
+            return new ProgramName(
+                    product.group(1),
+                    Optional.of(product.group(2)),
+                    first(SYSTEMS, stored).map(Sign::name));
         }
         return field(stored, "name")
                 .map(it -> new ProgramName(it, field(stored, "version"), field(stored, "os")))

@@ -58,6 +58,7 @@ class ProgramNameTest {
                 "Mail/16.0/iOS",
                 read("name=Mail, version=16.0, vendor=Fruit, Inc., os=iOS, os-version=18.1"));
         assertEquals("Mail//", read("name=Mail, os-version=18.1"));
+        assertEquals("Ltt.rs/0.4/Android", read("Ltt.rs/0.4 (Android 14)"));
         assertEquals("POP3//", read("POP3"));
         assertEquals("//", read(""));
     }

@@ -119,14 +119,20 @@ record LossNotice(Letterhead head, NoticeText.Words words, List<Loss> losses) {
                         count(losses), head.user().map(LoginName::value).orElse(words.mailbox()));
     }
 
+    /** Their numbers add up to the total: a message counts in its first mailbox. */
     private List<String> lines() {
-        List<Loss> named = losses.stream().limit(LINES).toList();
+        EmailSet named = new EmailSet();
         List<String> lines = new ArrayList<>();
-        for (Loss it : named) {
-            String folder = it.mailbox().isInbox() ? words.inbox() : harmless(it.mailbox().value());
-            lines.add(words.loss().formatted(it.gone().size(), folder, device(it.author())));
+        for (Loss it : losses) {
+            EmailSet own = it.gone().minus(named);
+            if (lines.size() < LINES && !own.isEmpty()) {
+                String folder =
+                        it.mailbox().isInbox() ? words.inbox() : harmless(it.mailbox().value());
+                lines.add(words.loss().formatted(own.size(), folder, device(it.author())));
+                named.addAll(own);
+            }
         }
-        long more = count(losses) - count(named);
+        long more = count(losses) - named.size();
         if (more > 0) {
             lines.add(words.more().formatted(more));
         }

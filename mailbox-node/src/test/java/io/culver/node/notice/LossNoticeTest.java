@@ -87,7 +87,7 @@ class LossNoticeTest {
 
         assertTrue(notice.plain().startsWith("8 Nachrichten von ada@a.example"), notice.plain());
         assertEquals(
-                List.of("- 2 aus „Posteingang“, durch Mail auf iOS", "- 2 weitere"),
+                List.of("- 1 aus „Posteingang“, durch Mail auf iOS", "- 2 weitere"),
                 lines(notice).stream().skip(LossNotice.LINES - 1).toList());
         assertTrue(
                 new String(notice.message(new UUID(1, 1), Instant.EPOCH), StandardCharsets.UTF_8)

@@ -251,7 +251,10 @@ class TimelinePagesTest {
         assertSays(page, "Messages to bring back: 7; room for: 5", "Nothing was changed");
         assertFalse(page.body().contains("Task "));
         assertSays(
-                browser.get(link(page, "Choose which")), "Invoices no. 7", "Undo for the ticked");
+                browser.get(link(page, "Choose which")),
+                "room for: 5",
+                "Invoices no. 7",
+                "Undo for the ticked");
     }
 
     @Test
@@ -289,6 +292,28 @@ class TimelinePagesTest {
                 "3 messages are back",
                 copies);
         assertSays(browser.get("/timeline"), copies);
+    }
+
+    @Test
+    void tellsAGuestWhoseCopiesAndWhoseQuotaItMeans() throws IOException {
+        String team = newAccount();
+        fill(team, "INBOX", 2);
+        share(team, "INBOX", "lrswite");
+        on(1, ada, "SELECT \"Other Users/" + team + "/INBOX\"", "MOVE 1:2 Archive");
+        api.call(root, "account quota", "account", team, "messages", 1).ok();
+
+        assertSays(browser.get("/timeline"), "You still have 2 of them in Archive");
+        assertSays(undo("2 messages moved"), "room for: 1", "This is about the account " + team);
+    }
+
+    @Test
+    void describesChangesOfEmptyFolders() throws IOException {
+        on(1, ada, "CREATE A", "CREATE B", "DELETE A", "RENAME B C");
+        assertSays(undo("Folder A deleted"), "folder created again");
+
+        Answer page = browser.get("/timeline");
+        assertSays(page, "Folder B renamed to C");
+        assertFalse(page.body().contains("Delete them again"));
     }
 
     private void share(String owner, String mailbox, String rights) {

@@ -6,6 +6,7 @@ import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.console.text.Words;
 import io.culver.http.web.Response;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.account.AddAccounts;
@@ -16,6 +17,8 @@ import io.culver.node.api.StoredFile;
 import io.culver.node.grpc.OperationsClient;
 import io.culver.node.past.Recovery;
 import io.culver.node.past.RowId;
+import io.culver.node.past.ShowRow;
+import io.culver.node.past.TimelineRow;
 import io.culver.node.past.UndoRow;
 import io.culver.node.task.AwaitTask;
 import io.culver.node.task.CancelTask;
@@ -36,8 +39,8 @@ public final class TasksPage {
     /** What the page reads of a task's arguments. */
     public record Arguments(boolean preview) {}
 
-    /** An undo that does not fit into the quota. */
-    public record NoRoom(RowId row, List<Recovery.Shortage> shortages) {}
+    /** An undo that does not fit into the quota, which is the owner's for a shared mailbox. */
+    public record NoRoom(RowId row, Optional<LoginName> owner, List<Recovery.Shortage> shortages) {}
 
     /** Work that ends within this time shows no progress, only its result. */
     private static final int QUICK_SECONDS = 1;
@@ -152,7 +155,16 @@ public final class TasksPage {
             UndoRow undo = RecordJson.readResult(UndoRow.class, task.arguments().get().text());
             var preview =
                     new UndoRow(undo.account(), undo.row(), undo.text(), undo.emailIds(), true);
-            return Optional.of(new NoRoom(undo.row(), visit.run(preview).shortages()))
+            var row =
+                    new ShowRow(
+                            undo.account(),
+                            undo.row(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.of(1));
+            Optional<LoginName> owner =
+                    visit.run(row).rows().stream().findFirst().flatMap(TimelineRow::owner);
+            return Optional.of(new NoRoom(undo.row(), owner, visit.run(preview).shortages()))
                     .filter(it -> !it.shortages.isEmpty());
         } catch (MailException _) {
             return Optional.empty(); // the page shows that sentence

@@ -13,6 +13,7 @@ import io.culver.model.MailboxName;
 import io.culver.node.account.ShowAccount;
 import io.culver.node.past.FindMessages;
 import io.culver.node.past.ListUndelivered;
+import io.culver.node.past.Recovery;
 import io.culver.node.past.RowId;
 import io.culver.node.past.ShowRow;
 import io.culver.node.past.ShowStory;
@@ -93,9 +94,13 @@ final class TimelinePage {
 
     private static Response row(Visit visit) {
         Form form = visit.form();
+        List<Recovery.Shortage> shortages =
+                form.has("full") ? visit.run(operation(visit, true)).shortages() : List.of();
         return visit.show(
                 "row",
                 Map.of(
+                        "shortages",
+                        shortages,
                         "page",
                         visit.run(
                                 new ShowRow(
