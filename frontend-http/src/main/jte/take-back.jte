@@ -20,10 +20,10 @@
         @template.part.recovery(v, plan)
         @for(var it : undo.emailIds())<input type="hidden" name="message" value="${TextForms.format(it)}">@endfor
         <div class="card-body buttons">
-            <a class="btn btn-primary" href="${v.link("/timeline")}">${t.text("page.cancel")}</a>
             @if(!plan.mailboxes().isEmpty() && plan.shortages().isEmpty())
                 <button class="btn btn-outline-danger" name="confirmed" value="yes">${t.text("confirm.yes")}</button>
             @endif
+            <a class="btn btn-primary" href="${v.link("/timeline")}">${t.text("page.cancel")}</a>
         </div>
     </form>
 `)

@@ -140,6 +140,8 @@ def look_after_a_receiver(_, you):
 
 
 def look_after_a_domain(trial, you):
+    you.open("/domains/audit?domain=example.org")
+    you.inspect("audit")
     you.open("/domains/show?domain=example.org")
     you.fill(user="bob@example.org")
     you.press("Appoint")
@@ -155,7 +157,7 @@ def look_after_a_domain(trial, you):
     you.press("Save the look")
     you.press("What administrators have done")
     you.reads("bob@example.org was appointed as support", f"edith@example.org was renamed to {EDITH}", "by the administrator chief")
-    you.inspect("audit")
+    you.inspect()
 
     you.log_in("bob@example.org")
     stays_text(you, SHOWN)
