@@ -67,6 +67,11 @@
       <artifactId>qrcodegen</artifactId>
     </dependency>
     <dependency>
+      <!-- Micronaut needs it anyway, but javac cannot read InputStreamByteBody without it. -->
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.webjars</groupId>
       <artifactId>bootstrap</artifactId>
     </dependency>
