@@ -164,6 +164,15 @@ def markup_of_a_user(_, you):
     you.fill(present=PASSWORD, **{"with": BOB})
     you.press("Share")
     stays_text(you, f"{SHOWN} with {BOB}")
+    for page in ("/sharing", "/safety"):
+        you.press("Let somebody send")
+        you.inspect()
+        you.fill(sender=BOB, present=PASSWORD)
+        you.press("Allow sending")
+        you.open(page)
+        you.press(f"Remove: {BOB}")
+        you.open("/sharing")
+        you.lacks("may send mail under")
 
 
 def markup_for_an_administrator(trial, you):
