@@ -41,7 +41,7 @@ final class EmailSet {
     /** By their JSON, as clients often send the same patch for many emails. */
     private final Map<JsonNode, EmailPatch> parsed = new HashMap<>();
 
-    private boolean lacksBlob;
+    private boolean isDraftRefused;
 
     private EmailSet(MailCall call) {
         call.allowChange(SetCall.ARGUMENTS);
@@ -70,7 +70,9 @@ final class EmailSet {
         try {
             return new EmailCreation(call, changes).create(email);
         } catch (SetError refusal) {
-            lacksBlob |= refusal.type().equals("blobNotFound");
+            isDraftRefused |=
+                    refusal.type().equals("blobNotFound")
+                            || email.json().path("keywords").has("$draft");
             throw refusal;
         }
     }
@@ -93,12 +95,12 @@ final class EmailSet {
 
     private void planDestruction(String id) {
         Optional<EmailId> email = ObjectIds.email(id);
-        if (lacksBlob) {
+        if (isDraftRefused) {
             // Deviates from RFC 8620 §5.3: a program that replaces a draft would be left with none.
             results.refuse(
                     SetCall.NOT_DESTROYED,
                     id,
-                    SetError.forbidden("A new email of the same call lacks a blob"));
+                    SetError.forbidden("A new email of the same call was refused"));
         } else if (email.isPresent()) {
             patches.add(EmailPatch.destroying(email.get()));
         } else {
