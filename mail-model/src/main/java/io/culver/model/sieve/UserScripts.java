@@ -29,6 +29,9 @@ public record UserScripts(
     /** The script of the absence note, which is JMAP's vacation response. */
     public static final ScriptName ABSENCE = new ScriptName("culver-absence");
 
+    /** The script of the console's rules. Its last line includes the user's own script. */
+    public static final ScriptName RULES = new ScriptName("culver-rules");
+
     /** Scripts of an account, which share the room for annotations with mail programs. */
     public static final int MAX = 32;
 
@@ -188,7 +191,25 @@ public record UserScripts(
         if (active.equals(Optional.of(from))) {
             changes.put(ACTIVE, value(to.value()));
         }
+        // The user has not written this reference, and would not notice that their filter stops.
+        String rules = texts.getOrDefault(RULES, "");
+        String last = include(from) + ";\r\n";
+        if (!from.equals(ABSENCE) && !from.equals(RULES) && rules.endsWith(last)) {
+            changes.putAll(
+                    put(
+                            RULES,
+                            rules.substring(0, rules.length() - last.length())
+                                    + include(to)
+                                    + ";\r\n"));
+        }
         return changes;
+    }
+
+    /** The command by which {@link #RULES} runs another script. RFC 6609 */
+    public static String include(ScriptName name) {
+        return "include :optional \""
+                + name.value().replace("\\", "\\\\").replace("\"", "\\\"")
+                + '"';
     }
 
     /** The text of a script. Fails with {@code NO_SUCH_TARGET} if it does not exist. */

@@ -1,6 +1,7 @@
 package io.culver.node.sieve;
 
 import io.culver.model.sieve.ScriptName;
+import io.culver.model.sieve.UserScripts;
 import io.culver.sieve.syntax.Call;
 import io.culver.sieve.syntax.Parser;
 import io.culver.sieve.syntax.SieveException;
@@ -22,7 +23,7 @@ record RuleScript(List<Rule> rules, Optional<ScriptName> own) {
 
     /** Stored scripts are recognized by this text, so it must stay as it is. */
     String script() {
-        String absence = include(SimpleFilters.ABSENCE);
+        String absence = UserScripts.include(SimpleFilters.ABSENCE);
         return SieveText.withCrlf(
                 """
                 # The rules of Culver's console, which cannot read them after other changes.
@@ -31,11 +32,7 @@ record RuleScript(List<Rule> rules, Optional<ScriptName> own) {
                         + rules.stream().map(it -> it.script(absence)).collect(Collectors.joining())
                         + absence
                         + ";\n"
-                        + own.map(it -> include(it) + ";\n").orElse(""));
-    }
-
-    private static String include(ScriptName name) {
-        return "include :optional " + SieveText.quoted(name.value());
+                        + own.map(it -> UserScripts.include(it) + ";\n").orElse(""));
     }
 
     /** Empty unless {@link #script} has written exactly this script. */

@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * has written.
  */
 final class SimpleFilters {
-    static final ScriptName RULES = new ScriptName("culver-rules");
+    static final ScriptName RULES = UserScripts.RULES;
     static final ScriptName ABSENCE = UserScripts.ABSENCE;
 
     private final UserScripts scripts;

@@ -63,6 +63,16 @@ class JmapSieveTest extends JmapFixture {
     }
 
     @Test
+    void aScriptThatIsRenamedDuringAVacationKeepsRunning() {
+        String id = set(activating(blob("keep;"))).at("/created/a/id").asText();
+        assertEquals("", ada.update("VacationResponse", "singleton", "isEnabled: true"));
+        assertEquals("", ada.update(TYPE, id, "name: 'a \"new\" name'"));
+        assertEquals("", ada.update("VacationResponse", "singleton", "isEnabled: false"));
+
+        assertEquals(List.of(id), query("filter: {isActive: true}"));
+    }
+
+    @Test
     void activatesOnlyIfAllSucceeds() {
         JsonNode created = set(activating("name: 'a', " + blob("keep;"))).at("/created/a");
         assertTrue(created.path("isActive").asBoolean());
