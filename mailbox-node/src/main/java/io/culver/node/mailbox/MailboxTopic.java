@@ -1,5 +1,6 @@
 package io.culver.node.mailbox;
 
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.sharing.AclIdentifiers;
@@ -67,8 +68,12 @@ public record MailboxTopic(
     @Override
     public void forget(AccountId account) {
         given.end(account);
+    }
+
+    @Override
+    public void erase(DirectoryEntry account) {
         if (!given.copy().isHeld()) { // a standby gets the rows from its primary
-            delegates.forget(account);
+            delegates.forget(account.account());
         }
     }
 }

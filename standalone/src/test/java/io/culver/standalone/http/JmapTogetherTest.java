@@ -346,6 +346,10 @@ class JmapTogetherTest extends JmapFixture {
         api.call(root, "account delete", "account", bob.name()).ok();
         api.awaited(root, api.call(root, "site erase", "account", bob.name())).ok();
         letSend(next).ok();
+
+        // An unpack would bring the same id back.
+        api.call(root, "account delete", "account", ada.name(), "now", true).ok();
+        assertEquals(List.of(), delegates.given(owner.account()));
     }
 
     private ServedApi.Answer letSend(String user) {

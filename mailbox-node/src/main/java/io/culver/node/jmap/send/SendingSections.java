@@ -26,7 +26,7 @@ public final class SendingSections {
                     Section.ACCOUNT_ID,
                     "rights to send under another account's addresses",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(Fate.Standby.SHIPPED, Fate.Pack.DROPPED, Erasure.WITH_LOG));
+                    Fate.ofAccount(Fate.Standby.SHIPPED, Fate.Pack.DROPPED, Erasure.WITH_MAIL));
 
     public static final List<Section> ALL = List.of(SENT, DELEGATES);
 
