@@ -32,9 +32,16 @@ public sealed interface Origin {
      * @param by the caller over HTTP; absent for a command
      * @param isUser whether the caller is the account's user, and no administrator
      * @param undoes present if its changes take back rows of the timeline
+     * @param restoresFolder whether it copies a past state into a folder, so that its new contents
+     *     are duplicates
      */
-    record Operator(Optional<LoginName> by, boolean isUser, Optional<Undone> undoes)
+    record Operator(
+            Optional<LoginName> by, boolean isUser, Optional<Undone> undoes, boolean restoresFolder)
             implements Origin {
+        public Operator(Optional<LoginName> by, boolean isUser, Optional<Undone> undoes) {
+            this(by, isUser, undoes, false);
+        }
+
         public Operator(Optional<LoginName> by, boolean isUser) {
             this(by, isUser, Optional.empty());
         }

@@ -28,10 +28,11 @@ public final class OriginCodec {
                     message.setKind(Kind.DELIVERY).setSession(session).build();
             case Origin.Filter(var session) ->
                     message.setKind(Kind.FILTER).setSession(session).build();
-            case Origin.Operator(var by, var isUser, var undoes) ->
+            case Origin.Operator(var by, var isUser, var undoes, var restoresFolder) ->
                     message.setKind(Kind.OPERATOR)
                             .setCaller(by.map(LoginName::value).orElse(""))
                             .setByUser(isUser)
+                            .setRestoresFolder(restoresFolder)
                             .setUndoesFirst(undoes.map(Origin.Undone::first).orElse(0L))
                             .setUndoesLast(undoes.map(Origin.Undone::last).orElse(0L))
                             .build();
@@ -59,7 +60,10 @@ public final class OriginCodec {
             case FILTER -> new Origin.Filter(message.getSession());
             case OPERATOR ->
                     new Origin.Operator(
-                            caller(message.getCaller()), message.getByUser(), undone(message));
+                            caller(message.getCaller()),
+                            message.getByUser(),
+                            undone(message),
+                            message.getRestoresFolder());
             case KIND_UNSPECIFIED, UNRECOGNIZED -> Origin.UNKNOWN;
         };
     }

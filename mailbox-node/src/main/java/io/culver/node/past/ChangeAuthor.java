@@ -93,7 +93,7 @@ public record ChangeAuthor(
             case Origin.Login _ -> Kind.LOGIN;
             case Origin.Delivery _ -> Kind.DELIVERY;
             case Origin.Filter _ -> Kind.FILTER;
-            case Origin.Operator(var by, var isUser, _) ->
+            case Origin.Operator(var by, var isUser, _, _) ->
                     by.isEmpty() ? Kind.OPERATOR : isUser ? Kind.USER : Kind.ADMINISTRATOR;
             case Origin.Unknown _ -> Kind.UNKNOWN;
         };

@@ -33,7 +33,7 @@ record TrailAuthors(LoginsByAccountId names, Groups groups) {
             case Origin.Operator _
                     when user.filter(it -> it.account().equals(account)).isPresent() ->
                     TrailAuthor.user(user.orElseThrow().address(), Optional.empty());
-            case Origin.Operator(var by, var isUser, _) ->
+            case Origin.Operator(var by, var isUser, _, _) ->
                     isUser ? TrailAuthor.of(Role.GUEST, by) : TrailAuthor.administrator(by);
             case Origin.Delivery _, Origin.Filter _, Origin.Unknown _ ->
                     TrailAuthor.of(Role.SERVER, Optional.empty());

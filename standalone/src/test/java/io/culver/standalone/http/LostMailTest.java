@@ -14,6 +14,7 @@ import io.culver.node.past.BringBack;
 import io.culver.node.past.ListMessages;
 import io.culver.node.past.ListMissing;
 import io.culver.node.past.Recovery;
+import io.culver.node.past.RestoreMailboxes;
 import io.culver.node.past.RowId;
 import io.culver.node.past.ShowTimeline;
 import io.culver.node.past.TimelineRow;
@@ -22,9 +23,11 @@ import io.culver.node.past.timeline.TimelineLimits;
 import io.culver.node.transfer.PackAccount;
 import io.culver.node.transfer.UnpackAccount;
 import io.culver.standalone.console.LateClock;
+import io.culver.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -312,6 +315,30 @@ class LostMailTest {
                 "EXPUNGE");
 
         assertEquals(List.of(1L), rows(ada).stream().map(TimelineRow::messages).toList());
+    }
+
+    @Test
+    void tidyingARestoredFolderLosesOnlyWhatWasLostBefore() {
+        JmapUser ada = JmapUser.add(api, root);
+        List.of("one", "two", "three")
+                .forEach(it -> ada.append("INBOX", "Subject: " + it + "\n\n"));
+        Instant then = clock.instant();
+        Eventually.eventually(() -> clock.instant().isAfter(then.plusMillis(1)));
+        ada.imap("SELECT INBOX", "STORE 1 +FLAGS (\\Deleted)", "EXPUNGE");
+        var _ =
+                api.run(
+                        new RestoreMailboxes(
+                                name(ada),
+                                then,
+                                Optional.of(MailboxName.INBOX),
+                                Optional.of(new MailboxName("R")),
+                                false));
+        ada.imap("DELETE R/INBOX");
+
+        assertEquals(3, rows(ada).getFirst().messages());
+        assertEquals(
+                List.of("one"), subjects(ada, missing(ada).stream().map(ListMissing.Entry::id)));
+        assertEquals(1, bringBack(ada, List.of(), false).messages());
     }
 
     @Test

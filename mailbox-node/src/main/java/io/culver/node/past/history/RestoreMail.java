@@ -8,6 +8,7 @@ import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.CallOrigin;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
@@ -15,6 +16,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.Origin;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -102,7 +104,12 @@ public final class RestoreMail {
             return planned;
         }
         owner.executeAll(scripts);
-        return notified(owner, copies.restore(), run);
+        Origin origin =
+                CallOrigin.current() instanceof Origin.Operator it
+                        ? new Origin.Operator(it.by(), it.isUser(), Optional.empty(), true)
+                        : CallOrigin.current();
+        return notified(
+                owner, CallOrigin.during(origin, CallOrigin.consoleUser(), copies::restore), run);
     }
 
     /**

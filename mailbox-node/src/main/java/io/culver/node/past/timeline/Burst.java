@@ -155,7 +155,10 @@ public final class Burst {
     /** Discarded messages that were then deleted. */
     final EmailSet emptied = new EmailSet();
 
-    /** No loss of this burst: they have expired, or the burst that discarded them counts them. */
+    /**
+     * No loss of this burst: they have expired, are duplicates, or the burst that discarded them
+     * counts them.
+     */
     final EmailSet excused = new EmailSet();
 
     /** The ids that messages have got in another account. */

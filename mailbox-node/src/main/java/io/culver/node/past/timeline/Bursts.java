@@ -33,6 +33,7 @@ final class Bursts {
     private final Map<Burst.Key, Burst> latestOfRowId = new HashMap<>();
     private final Map<Burst.Key, Burst> latestOfLossId = new HashMap<>();
     private final Map<MailboxId, Burst> trashedMailboxes = new HashMap<>();
+    private final EmailSet duplicates = new EmailSet();
     private long held;
 
     /**
@@ -58,6 +59,11 @@ final class Bursts {
 
     Returns returns() {
         return returns;
+    }
+
+    /** What a restore has copied of mail that was still there. Tidying it away is no loss. */
+    EmailSet duplicates() {
+        return duplicates;
     }
 
     boolean isList() {
@@ -122,6 +128,9 @@ final class Bursts {
         selecting.forEach(it -> it.added(burst));
         if (step.loses()) {
             noteSharedIds(at, burst);
+            if (!duplicates.isEmpty()) {
+                burst.excused.addAll(emails.intersect(duplicates));
+            }
         }
         if (burst.isSelected) {
             hold(burst, at.time().isBefore(wanted.since) ? List.of() : rows, emails);

@@ -107,6 +107,12 @@ final class Detector implements MailVisitor {
             returns.replaced(at, reuploads.uploaded(at, mailbox, messages));
             return;
         }
+        if (at.entry().origin() instanceof Origin.Operator it && it.restoresFolder()) {
+            bursts.duplicates()
+                    .addAll(
+                            EmailSet.with(messages.stream().map(NewMessage::email).toList())
+                                    .minus(everDeleted));
+        }
         List<EmailId> known =
                 messages.stream().map(NewMessage::email).filter(everDeleted::contains).toList();
         if (!known.isEmpty()) {
@@ -124,6 +130,10 @@ final class Detector implements MailVisitor {
             return;
         }
         List<SelectedRows> rows = it.rows();
+        if (!bursts.duplicates().isEmpty()
+                && DiscardedMail.kindOf(at.before(), it.targetName()).isEmpty()) {
+            bursts.duplicates().removeAll(EmailSet.of(rows)); // the user wants to keep these
+        }
         returns.arrived(
                 at, Optional.of(it.source()), it.target(), it.targetName(), EmailSet.of(rows));
         if (it.isMove()) {
