@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -158,13 +160,31 @@ class JmapQueryTest extends JmapFixture {
         var _ = fill();
         JmapUser guest = JmapUser.add(api, root).in(ada);
         api.call(root, "group add", "group", "team@example.org", "user", ada.name()).ok();
-        ada.imap("SETACL Trash " + guest.name() + " lr", "SETACL INBOX $team@example.org lr");
+        // In this order, no entry of the log shows a member only Trash.
+        ada.imap("SETACL INBOX $team@example.org lr", "SETACL Trash " + guest.name() + " lr");
         var _ = guest.session();
         String before = guest.state();
         api.call(root, "group add", "group", "team@example.org", "user", guest.name()).ok();
         assertEquals(
                 "cannotCalculateChanges",
                 guest.error("Email/changes", "sinceState: '" + before + "'"));
+    }
+
+    @Test
+    void aGuestWhoJoinsAGroupGetsItsMailIfTheLogHasTheirFormerView() {
+        var _ = fill();
+        JmapUser guest = JmapUser.add(api, root).in(ada);
+        api.call(root, "group add", "group", "crew@example.org", "user", ada.name()).ok();
+        ada.imap("SETACL Trash " + guest.name() + " lr", "SETACL INBOX $crew@example.org lr");
+        var _ = guest.session();
+        String before = guest.state();
+        Set<String> known =
+                new HashSet<>(JmapUser.texts(guest.call("Email/query", "").path("ids")));
+        api.call(root, "group add", "group", "crew@example.org", "user", guest.name()).ok();
+
+        JsonNode changes = guest.call("Email/changes", "sinceState: '" + before + "'");
+        assertTrue(known.addAll(JmapUser.texts(changes.path("created"))));
+        assertEquals(Set.copyOf(JmapUser.texts(guest.call("Email/query", "").path("ids"))), known);
     }
 
     /** RFC 8620 §5.5, §5.6; RFC 8621 §3 */
