@@ -131,8 +131,10 @@ class JmapCoreTest extends JmapFixture {
                     .ok();
             var user = new JmapUser(other, "a", "");
             JsonNode session = user.session();
+            // Some programs cannot read mail without submission.
+            assertTrue(session.toString().contains("submission"));
             assertFalse(
-                    session.toString().contains("submission")
+                    session.toString().contains("vacationresponse")
                             || user.imapResponse("CAPABILITY").contains("JMAP"));
             try (var second =
                     new Socket(
