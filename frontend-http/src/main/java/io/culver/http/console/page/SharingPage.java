@@ -6,6 +6,7 @@ import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
+import io.culver.node.account.ShowAccount;
 import io.culver.node.api.Paged;
 import io.culver.node.mailbox.ChangeSender;
 import io.culver.node.mailbox.Grantee;
@@ -109,6 +110,7 @@ public final class SharingPage {
     }
 
     private static Response showSender(Visit visit) {
+        var _ = visit.run(new ShowAccount(visit.account())); // no form for an account out of reach
         return visit.show("sender", Map.of());
     }
 
