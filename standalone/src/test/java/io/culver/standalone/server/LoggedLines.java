@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class LoggedLines extends AppenderBase<ILoggingEvent> {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private final Logger ours = (Logger) LoggerFactory.getLogger("io.culver");
+    private final Logger ours = ours();
     private final Encoder<ILoggingEvent> encoder;
     private final List<String> lines = new CopyOnWriteArrayList<>();
 
@@ -84,5 +84,12 @@ public final class LoggedLines extends AppenderBase<ILoggingEvent> {
 
     public List<String> containing(String... secrets) {
         return lines.stream().filter(line -> Stream.of(secrets).anyMatch(line::contains)).toList();
+    }
+
+    /** While another test starts the logging, SLF4J holds this lock and returns substitutes. */
+    private static Logger ours() {
+        synchronized (LoggerFactory.class) {
+            return (Logger) LoggerFactory.getLogger("io.culver");
+        }
     }
 }
