@@ -130,9 +130,9 @@ class PostfixIT {
             assertEquals(List.of(), postfix.logged("status=sent"));
 
             run("domain resume example.org");
-            eventually(() -> postfix.sentAfterRetries() == 6);
+            eventually(() -> postfix.logged("status=sent").size() == 6);
             run("account quota cy@example.org --storage 1M");
-            eventually(() -> postfix.sentAfterRetries() == 9 && postfix.isIdle());
+            eventually(() -> postfix.logged("status=sent").size() == 9 && postfix.isIdle());
             assertEquals(2, subjects(server).stream().filter("order"::equals).count());
             assertEquals(List.of(), postfix.logged("status=bounced"));
         }
@@ -169,7 +169,7 @@ class PostfixIT {
             send(postfix, "late");
             eventually(() -> !postfix.logged("status=deferred").isEmpty());
             try (CulverServer server = page.startCulver(postfix, Map.of())) {
-                eventually(() -> postfix.sentAfterRetries() == 2 * MESSAGES);
+                eventually(() -> postfix.logged("status=sent").size() == 2 * MESSAGES);
                 List<String> subjects = subjects(server);
                 assertEquals(2 * MESSAGES, subjects.size());
                 assertEquals(2 * MESSAGES, subjects.stream().distinct().count());

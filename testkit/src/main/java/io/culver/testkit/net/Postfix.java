@@ -8,11 +8,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -134,8 +131,9 @@ public final class Postfix implements AutoCloseable {
         smtp_dns_support_level = disabled
         lmtp_tls_security_level = may
         lmtp_tls_loglevel = 1
-        minimal_backoff_time = 1s
-        maximal_backoff_time = 1s
+        # An earlier retry can find the message still locked, and postpones it by a minute.
+        minimal_backoff_time = 4s
+        maximal_backoff_time = 4s
         queue_run_delay = 1s
         """
                 .formatted(directory);
@@ -223,26 +221,5 @@ public final class Postfix implements AutoCloseable {
     public void close() {
         master.destroy();
         master.onExit().join();
-    }
-
-    /**
-     * Makes all deferred mail due, and returns the number of deliveries so far. Postfix postpones a
-     * message by a minute if its retry finds it still locked, which happens with retries after a
-     * second.
-     */
-    public int sentAfterRetries() throws IOException {
-        for (String queue : QUEUES) {
-            try (Stream<Path> files = Files.walk(directory.resolve(queue))) {
-                Instant soon = Instant.now().plusSeconds(10);
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    if (Files.getLastModifiedTime(file).toInstant().isAfter(soon)) {
-                        Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
-                    }
-                }
-            } catch (UncheckedIOException | NoSuchFileException _) {
-                // A message has left this queue; the next call sees the others.
-            }
-        }
-        return logged("status=sent").size();
     }
 }
