@@ -87,6 +87,7 @@ public final class LoggedLines extends AppenderBase<ILoggingEvent> {
     }
 
     /** While another test starts the logging, SLF4J holds this lock and returns substitutes. */
+    @SuppressWarnings("LockOnNonEnclosingClassLiteral") // no other way waits for that start
     private static Logger ours() {
         synchronized (LoggerFactory.class) {
             return (Logger) LoggerFactory.getLogger("io.culver");
