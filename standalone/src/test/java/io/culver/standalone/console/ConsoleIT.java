@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Proof(group = ProofGroup.HTTP, minutes = 4)
 class ConsoleIT {
     private static final int SKIPPED = 77;
-    private static final long MINUTES_MAX = 15;
+    private static final long MINUTES_MAX = 10;
 
     /** Another site than the console's. */
     private final String issuer = "http://127.0.0.1:" + ReservedPort.next();
