@@ -44,7 +44,7 @@ class ArchiveIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 4)
+    @Proof(group = ProofGroup.NEIGHBOURS, minutes = 4)
     @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void startsFasterAfterATrainingRun() throws IOException, InterruptedException {
         Path home = unpacked();

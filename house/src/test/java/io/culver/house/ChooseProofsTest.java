@@ -50,6 +50,7 @@ class ChooseProofsTest {
                         ALWAYS,
                         "note Files .*: 2",
                         "run standby: changed files: 1",
+                        "skip sites: changed files: 1",
                         "skip clients: its turn"),
                 shell(0, ".ci/choose"));
 
@@ -67,7 +68,7 @@ class ChooseProofsTest {
         write(NODE + "site/One.java", "");
         write(NODE + "backup/One.java", "");
         write(NODE + "backup/Two.java", "");
-        write("deploy/archive/launch.sh", "");
+        write("standalone/src/test/clients/run", "");
         write("faults/src/test/java/NewIT.java", "@Proof(group = ProofGroup.HTTP, minutes = 1)");
 
         assertLinesMatch(
@@ -75,7 +76,9 @@ class ChooseProofsTest {
                         ALWAYS,
                         "note Files .*: 5",
                         "run backups: changed files: 2",
+                        "skip oldbackups: changed files: 2",
                         "skip standby: changed files: 1",
+                        "skip sites: changed files: 1",
                         "skip http: changed files: 1",
                         "skip clients: changed files: 1"),
                 shell(0, ".ci/choose"));

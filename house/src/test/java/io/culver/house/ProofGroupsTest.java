@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Each group of proofs fits into {@code .ci/run}, has its turn, and can be chosen by a change. */
 class ProofGroupsTest {
     /** The minutes that the proofs of one group may declare together. */
-    private static final int BUDGET = 30;
+    private static final int BUDGET = 15;
 
     private static final Pattern PROOF =
             Pattern.compile(" *@Proof\\(group = ProofGroup\\.(\\w+), minutes = (\\d+)\\)");

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node starts although a request to Cassandra times out in each phase of the start. */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 1)
+@Proof(group = ProofGroup.NODES, minutes = 1)
 class SlowStartIT {
     /** A frame of CQL's protocol 4 has version, flags, stream and opcode before its length. */
     private static final int BEFORE_LENGTH = 5;

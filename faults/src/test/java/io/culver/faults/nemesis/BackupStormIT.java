@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * another cluster. What clients read there joins the storm's history, as if they had read it while
  * the backup was taken. {@code -Dbackups=N} sets their number.
  */
-@Proof(group = ProofGroup.BACKUPS, minutes = 6)
+@Proof(group = ProofGroup.MOVES, minutes = 6)
 class BackupStormIT {
     private static final int BACKUPS = Integer.getInteger("backups", ProofSize.of(2, 3));
     private static final int USERS = 6;

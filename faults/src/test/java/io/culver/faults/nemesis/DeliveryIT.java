@@ -38,7 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Postfix delivers while mailbox nodes and Cassandra nodes are killed: each message arrives once,
  * and none is returned.
  */
-@Proof(group = ProofGroup.CRASHES, minutes = 11)
+@Proof(group = ProofGroup.DELIVERY, minutes = 11)
 @Isolated // beside the clusters of StormIT, a killed Cassandra node takes minutes to start
 class DeliveryIT {
     private static final int MESSAGES =

@@ -30,7 +30,7 @@ class SiteStormsIT {
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    @Proof(group = ProofGroup.STANDBY, minutes = 8)
+    @Proof(group = ProofGroup.SITES, minutes = 8)
     void switchesToCassandraAndBackWithAKillInEachStep() {
         System.out.println(assertDoesNotThrow(() -> storms().planned(true)));
     }
@@ -44,7 +44,7 @@ class SiteStormsIT {
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    @Proof(group = ProofGroup.STANDBY, minutes = 6)
+    @Proof(group = ProofGroup.SITES, minutes = 6)
     void losesNothingWhileTwoClustersServe() {
         System.out.println(assertDoesNotThrow(() -> storms().forced(true)));
     }

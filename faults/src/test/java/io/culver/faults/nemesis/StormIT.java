@@ -31,9 +31,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * A short version of {@code faults/storm}: real processes, a few faults, and the checker at the
- * end. The storm on one process runs while the cluster still starts.
+ * end.
  */
-@Proof(group = ProofGroup.STORMS, minutes = 25)
 @Execution(ExecutionMode.CONCURRENT)
 class StormIT {
     private static final int USERS = 4;
@@ -51,6 +50,7 @@ class StormIT {
 
     /** After F6, all acknowledged changes are read by processes that have only the store. */
     @Test
+    @Proof(group = ProofGroup.RING, minutes = 5)
     void nothingIsViolatedWhenNodesArePausedAndKilled() throws Exception {
         storm(
                 new ClusterSetting(1, 2, 1, 2, false),
@@ -61,6 +61,7 @@ class StormIT {
 
     /** Each step fails unless Cassandra reports its effect while changes are acknowledged. */
     @Test
+    @Proof(group = ProofGroup.RING, minutes = 10)
     void nothingIsViolatedWhenCassandraNodesJoinAreReplacedRepairedAndLeave() throws Exception {
         storm(
                 ClusterSetting.SMALL,
@@ -70,6 +71,7 @@ class StormIT {
     }
 
     @Test
+    @Proof(group = ProofGroup.STORMS, minutes = 2)
     void nothingIsViolatedWhenTheOnlyProcessIsKilledAndRestarted() throws Exception {
         storm(
                 ClusterSetting.EMBEDDED,
@@ -79,6 +81,7 @@ class StormIT {
     }
 
     @Test
+    @Proof(group = ProofGroup.STORMS, minutes = 3)
     void nothingIsViolatedLostOrLeftWhenBucketsFail() throws Exception {
         storm(
                 ClusterSetting.EMBEDDED,
@@ -88,6 +91,7 @@ class StormIT {
     }
 
     @Test
+    @Proof(group = ProofGroup.STORMS, minutes = 2)
     void nothingIsViolatedByPowerCutsOrADamagedLog() throws Exception {
         String obstacle = Fault.F43.obstacle(ClusterSetting.EMBEDDED);
         assumeTrue(obstacle.isEmpty(), obstacle);
@@ -101,6 +105,7 @@ class StormIT {
 
     /** That version starts without what follows the damage, and gives its UIDs again. */
     @Test
+    @Proof(group = ProofGroup.STORMS, minutes = 3)
     void theCheckerFindsWhatTheOldestVersionLosesByADamagedLog() throws Exception {
         List<Event> events =
                 history(

@@ -45,13 +45,13 @@ class UpgradeIT {
     @TempDir private Path folder;
 
     @Test
-    @Proof(group = ProofGroup.ALWAYS, minutes = 6)
+    @Proof(group = ProofGroup.ALWAYS, minutes = 5)
     void clientsOfTheLastReleaseAndOfThisVersionSeeTheSame() throws Exception {
         clientsOfBothVersionsSeeTheSame(EarlierVersion.last());
     }
 
     @Test
-    @Proof(group = ProofGroup.ALWAYS, minutes = 6)
+    @Proof(group = ProofGroup.ALWAYS, minutes = 5)
     void aRollingUpgradeFromTheLastReleaseRefusesNothing() throws Exception {
         aRollingUpgradeRefusesNothing(EarlierVersion.last());
     }
@@ -62,7 +62,7 @@ class UpgradeIT {
 
     @ParameterizedTest
     @MethodSource("olderVersions")
-    @Proof(group = ProofGroup.UPGRADES, minutes = 15)
+    @Proof(group = ProofGroup.HALFWAY, minutes = 15)
     void clientsOfBothVersionsSeeTheSame(EarlierVersion version) throws Exception {
         List<String> earlier = List.of("mailbox 1", "search 1", "frontend-imap 1");
         Queue<Event> history = new ConcurrentLinkedQueue<>();

@@ -184,7 +184,7 @@ class FollowEventsTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.LARGE, minutes = 2)
+    @Proof(group = ProofGroup.PAST, minutes = 2)
     void aStreamFindsTheChangesOfOtherNodesAndGivesSignsOfLife() throws Exception {
         try (var other = new EventNode(store, clock);
                 var follower = new Follower(other, "panel", "")) {
@@ -195,7 +195,7 @@ class FollowEventsTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.LARGE, minutes = 2)
+    @Proof(group = ProofGroup.PAST, minutes = 2)
     void aStreamWaitsForConfirmations() throws Exception {
         for (int i = 0; i <= EventLimits.UNCONFIRMED_ACCOUNTS; i++) {
             node.deliver(node.add("user" + i), "one");

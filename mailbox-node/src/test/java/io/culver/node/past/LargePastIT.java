@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** An account with a million messages, and the bounds that only so many reach. */
-@Proof(group = ProofGroup.LARGE, minutes = 2)
+@Proof(group = ProofGroup.PAST, minutes = 2)
 class LargePastIT {
     private static final int MESSAGES = 1_000_000;
     private static final AccountId ACCOUNT = PastRig.ACCOUNT;

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dconsole.pictures=true} it writes the manual's pictures.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Proof(group = ProofGroup.HTTP, minutes = 4)
+@Proof(group = ProofGroup.CONSOLE, minutes = 6)
 class ConsoleIT {
     private static final int SKIPPED = 77;
     private static final long MINUTES_MAX = 10;

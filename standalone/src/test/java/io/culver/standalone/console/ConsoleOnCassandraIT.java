@@ -5,7 +5,7 @@ import io.culver.testkit.proof.Proof;
 import io.culver.testkit.proof.ProofGroup;
 import java.util.Map;
 
-@Proof(group = ProofGroup.HTTP, minutes = 3)
+@Proof(group = ProofGroup.CONSOLE, minutes = 9)
 class ConsoleOnCassandraIT extends ConsoleIT {
     @Override
     Map<String, Object> store() {

@@ -6,7 +6,7 @@ import io.culver.testkit.proof.ProofGroup;
 import java.util.Map;
 
 /** An expunged message in the rows of Cassandra. Its SSTables are left to the operator. */
-@Proof(group = ProofGroup.LARGE, minutes = 2)
+@Proof(group = ProofGroup.PAST, minutes = 2)
 class ExpungedMessageOnCassandraIT extends ExpungedMessageContract {
     private static final String KEYSPACE = "expunged";
 

@@ -5,7 +5,7 @@ import io.culver.testkit.proof.Proof;
 import io.culver.testkit.proof.ProofGroup;
 import java.util.Map;
 
-@Proof(group = ProofGroup.HTTP, minutes = 2)
+@Proof(group = ProofGroup.HTTP, minutes = 3)
 class AccessMatrixOnCassandraIT extends AccessMatrixTest {
     @Override
     Map<String, Object> store() {

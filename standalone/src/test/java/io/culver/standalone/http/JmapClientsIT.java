@@ -37,7 +37,7 @@ import rs.ltt.jmap.mua.cache.InMemoryCache;
  * Others' libraries log in, list and read INBOX, flag its message, and send a reply. So does
  * mujmap, a finished program. The tests fetch what they need.
  */
-@Proof(group = ProofGroup.HTTP, minutes = 3)
+@Proof(group = ProofGroup.JMAP, minutes = 3)
 class JmapClientsIT extends JmapFixture {
     private final int port = ReservedPort.next();
     private SmtpSink relay;

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /**
  * A guest gets the pushes of shared accounts, whichever mailbox nodes they and these accounts have.
  */
-@Proof(group = ProofGroup.HTTP, minutes = 2)
+@Proof(group = ProofGroup.JMAP, minutes = 2)
 @Isolated("changes the certificates that the process trusts")
 @Timeout(600)
 class JmapPushOnCassandraIT {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Schemathesis makes requests from the OpenAPI file, with a fixed seed. The script fetches it. */
-@Proof(group = ProofGroup.HTTP, minutes = 10)
+@Proof(group = ProofGroup.HTTP, minutes = 7)
 class SchemathesisIT {
     @Test
     void nothingFailsAndWhatTheFileAllowsIsNotRefusedForItsForm(@TempDir Path folder)

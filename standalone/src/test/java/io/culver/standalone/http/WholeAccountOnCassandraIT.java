@@ -7,7 +7,7 @@ import io.culver.testkit.proof.ProofGroup;
 import java.util.Map;
 
 /** A whole account in the rows of Cassandra. Its SSTables are left to the operator. */
-@Proof(group = ProofGroup.LARGE, minutes = 4)
+@Proof(group = ProofGroup.MOVES, minutes = 4)
 class WholeAccountOnCassandraIT extends WholeAccountContract {
     @Override
     Map<String, Object> storeSettings(String site) {

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The ids that version 0.4 has printed for rows, results and losses mean the same after an upgrade.
  */
-@Proof(group = ProofGroup.LARGE, minutes = 1)
+@Proof(group = ProofGroup.PAST, minutes = 1)
 class EarlierIdsIT {
     private static final LoginName ADA = new LoginName("ada");
 

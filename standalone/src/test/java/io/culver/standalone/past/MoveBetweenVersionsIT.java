@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An account moves to the last release, and back. */
-@Proof(group = ProofGroup.LARGE, minutes = 2)
+@Proof(group = ProofGroup.MOVES, minutes = 2)
 class MoveBetweenVersionsIT {
     @Test
     void namesWhatTheLastReleaseCannotTake(@TempDir Path folder) throws Exception {

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * An earlier version serves a store while it has its rows, refuses it without them, and serves it
  * again after a return.
  */
-@Proof(group = ProofGroup.OLDEST, minutes = 10)
+@Proof(group = ProofGroup.COMMANDS, minutes = 10)
 class PastVersionsAndBucketsIT {
     private static final List<byte[]> MAIL =
             IntStream.of(10, 20_000, 300_000)

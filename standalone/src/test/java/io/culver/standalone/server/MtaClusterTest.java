@@ -91,7 +91,7 @@ class MtaClusterTest {
 
     /** Each call waits for a node, and is repeated. */
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
+    @Proof(group = ProofGroup.NEIGHBOURS, minutes = 2)
     void defersWhileNoNodeRuns() throws IOException {
         assertDefers(start(ProcessRole.LMTP, Map.of()));
     }

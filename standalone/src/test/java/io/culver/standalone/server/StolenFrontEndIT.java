@@ -79,7 +79,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three front ends, two mailbox nodes, a search node, and Cassandra with password and TLS. An
  * attacker with the certificate of a front end reaches only accounts that are logged in there.
  */
-@Proof(group = ProofGroup.HTTP, minutes = 2)
+@Proof(group = ProofGroup.JMAP, minutes = 2)
 class StolenFrontEndIT {
     /** The methods that front ends may call without a grant. */
     private static final Set<String> LOGINS =

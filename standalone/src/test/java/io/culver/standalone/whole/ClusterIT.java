@@ -41,7 +41,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** IMAP clients on a cluster with two front ends, two mailbox nodes and Cassandra. */
-@Proof(group = ProofGroup.ALWAYS, minutes = 6)
+@Proof(group = ProofGroup.ALWAYS, minutes = 5)
 class ClusterIT {
     private static final byte[] MESSAGE =
             "Subject: hello\r\n\r\nwords to find\r\n".getBytes(StandardCharsets.US_ASCII);

@@ -99,7 +99,7 @@ class DemoIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
+    @Proof(group = ProofGroup.NEIGHBOURS, minutes = 2)
     void printsTheSamePasswordWithTheSameData(@TempDir Path data)
             throws IOException, InterruptedException {
         String first = passwordLine(data);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An earlier version stores mail in Cassandra and takes a backup. This version restores it. */
-@Proof(group = ProofGroup.BACKUPS, minutes = 11)
+@Proof(group = ProofGroup.OLDBACKUPS, minutes = 11)
 class EarlierBackupIT {
     private final int port = CulverProcess.freePort();
     @TempDir private Path folder;

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nodes of earlier versions use, verify and checkpoint a log whose entries record sessions. */
-@Proof(group = ProofGroup.MIXED, minutes = 11)
+@Proof(group = ProofGroup.SESSIONS, minutes = 11)
 class EarlierNodesReadSessionsIT {
     private static final LoginName ALICE = new LoginName(CulverProcess.ACCOUNT);
     private static final String NEW = " \\[login \\p{XDigit}{8} password 127.0.0.1 \"name=New\"]";

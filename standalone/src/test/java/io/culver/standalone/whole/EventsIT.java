@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mailbox nodes are killed while events wait. Each message must be reported, in their order. */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 6)
+@Proof(group = ProofGroup.NODES, minutes = 6)
 class EventsIT {
     private static final int APPENDED_AT_ONCE = 100;
     private static final String SETTING = "http: {private-targets: 127.0.0.1}";

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Mailbox nodes join and stop under load, as processes on Cassandra. The load pauses while a
  * process starts, which it would starve on a small machine.
  */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
+@Proof(group = ProofGroup.NODES, minutes = 2)
 class HandoverIT {
     private static final List<String> ACCOUNTS =
             IntStream.range(0, 12).mapToObj(i -> "user" + i).toList();

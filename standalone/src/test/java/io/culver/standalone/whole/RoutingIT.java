@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Faults F2, F7, F21, F37.
  */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
+@Proof(group = ProofGroup.NODES, minutes = 2)
 class RoutingIT {
     private static final List<String> ACCOUNTS =
             IntStream.range(0, 8).mapToObj(i -> "user" + i).toList();

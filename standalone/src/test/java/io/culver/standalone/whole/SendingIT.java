@@ -258,7 +258,7 @@ class SendingIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
+    @Proof(group = ProofGroup.NEIGHBOURS, minutes = 2)
     void aThousandWrongPasswordsAreHeldBackAndTheUserIsNot() throws Exception {
         String user = "alan@example.org";
         page.addAccount(user);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A command at one mailbox node has the other one work on its own accounts. */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
+@Proof(group = ProofGroup.NODES, minutes = 3)
 class SharedWorkIT {
     private static final int ACCOUNTS = 24;
     private static final byte[] MESSAGE =

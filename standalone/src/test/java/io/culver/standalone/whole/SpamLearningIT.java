@@ -49,13 +49,13 @@ class SpamLearningIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.CRASHES, minutes = 2)
+    @Proof(group = ProofGroup.DELIVERY, minutes = 2)
     void eachOfManyMessagesIsLearned() throws Exception {
         moveThereAndBack(ProofSize.of(1_000, 10_000), 3);
     }
 
     @Test
-    @Proof(group = ProofGroup.CRASHES, minutes = 2)
+    @Proof(group = ProofGroup.DELIVERY, minutes = 2)
     void anotherNodeSendsTheLessonsOfOneThatIsKilled() throws Exception {
         int count = 1_000;
         List<Integer> ports = List.of(CulverProcess.freePort(), CulverProcess.freePort());

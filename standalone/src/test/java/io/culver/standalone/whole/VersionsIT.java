@@ -70,22 +70,48 @@ class VersionsIT {
         clusters.forEach(Cluster::close);
     }
 
+    /** The transcripts of only two versions fit into a group. */
+    private boolean isRecent() {
+        return version.compareTo(EarlierVersion.THIRD) >= 0;
+    }
+
     @TestFactory
-    @Proof(group = ProofGroup.FRONTENDS, minutes = 26)
-    Stream<DynamicTest> earlierFrontEndAndSearchNode() throws IOException, InterruptedException {
+    @Proof(group = ProofGroup.FRONTENDS, minutes = 13)
+    Stream<DynamicTest> recentFrontEndAndSearchNode() throws IOException, InterruptedException {
+        return isRecent() ? earlierFrontEndAndSearchNode() : Stream.empty();
+    }
+
+    @TestFactory
+    @Proof(group = ProofGroup.OLDFRONTENDS, minutes = 13)
+    Stream<DynamicTest> oldFrontEndAndSearchNode() throws IOException, InterruptedException {
+        return isRecent() ? Stream.empty() : earlierFrontEndAndSearchNode();
+    }
+
+    private Stream<DynamicTest> earlierFrontEndAndSearchNode()
+            throws IOException, InterruptedException {
         return sessions(
                 "earlier_front_end", CulverProcess::start, this::startEarlier, version.checkout());
     }
 
     @TestFactory
-    @Proof(group = ProofGroup.VERSIONS, minutes = 26)
-    Stream<DynamicTest> earlierMailboxNode() throws IOException, InterruptedException {
+    @Proof(group = ProofGroup.VERSIONS, minutes = 13)
+    Stream<DynamicTest> recentMailboxNode() throws IOException, InterruptedException {
+        return isRecent() ? earlierMailboxNode() : Stream.empty();
+    }
+
+    @TestFactory
+    @Proof(group = ProofGroup.OLDVERSIONS, minutes = 13)
+    Stream<DynamicTest> oldMailboxNode() throws IOException, InterruptedException {
+        return isRecent() ? Stream.empty() : earlierMailboxNode();
+    }
+
+    private Stream<DynamicTest> earlierMailboxNode() throws IOException, InterruptedException {
         return sessions(
                 "earlier_mailbox_node", this::startEarlier, CulverProcess::start, Path.of(".."));
     }
 
     @Test
-    @Proof(group = ProofGroup.OLDEST, minutes = 3)
+    @Proof(group = ProofGroup.COMMANDS, minutes = 3)
     void earlierCommandLine() throws IOException, InterruptedException {
         Path data = folder.resolve("commands");
         Path mail =
@@ -142,7 +168,7 @@ class VersionsIT {
 
     /** From 0.3 on, the command line of each version can command the server of the other. */
     @Test
-    @Proof(group = ProofGroup.OLDEST, minutes = 2)
+    @Proof(group = ProofGroup.COMMANDS, minutes = 2)
     void operationsOfBothVersions() throws IOException, InterruptedException {
         assumeTrue(version.compareTo(EarlierVersion.THIRD) >= 0, "it has no operations");
         Path data = folder.resolve("operations");

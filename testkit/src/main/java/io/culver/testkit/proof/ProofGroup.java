@@ -7,46 +7,60 @@ package io.culver.testkit.proof;
 public enum ProofGroup {
     /** A cluster, and an upgrade from the last release. */
     ALWAYS,
-
-    /** Nodes, disks and buckets fail under load; mutants. */
+    /** One process, its disk and its buckets fail under load; mutants. */
     STORMS,
-
-    /** Processes are killed while they deliver, index or run tasks; damaged and full disks. */
+    /** Nodes of Culver and Cassandra fail, join and leave under load. */
+    RING,
+    /** Processes are killed while they index or run tasks; damaged and full disks. */
     CRASHES,
-
-    /** Two sites switch, fail, and are upgraded. */
+    /** Processes are killed while they deliver mail or teach the spam filter. */
+    DELIVERY,
+    /** A standby follows, is upgraded, and takes over. */
     STANDBY,
-
-    /** Storms on clusters that are upgraded from the older releases. */
+    /** Two sites on Cassandra switch and fail. */
+    SITES,
+    /** Storms during upgrades from the older releases. */
     UPGRADES,
-
-    /** The transcripts, with a new front end at the mailbox nodes of earlier versions. */
+    /** Storms on clusters in which half of the processes run an older release. */
+    HALFWAY,
+    /** The transcripts, with a new front end at mailbox nodes of 0.3 and 0.4. */
     VERSIONS,
-
-    /** The transcripts, with the front ends of earlier versions at a new mailbox node. */
+    /** The same with mailbox nodes of 0.1 and 0.2. */
+    OLDVERSIONS,
+    /** The transcripts, with front ends of 0.3 and 0.4 at a new mailbox node. */
     FRONTENDS,
-
-    /** Logins and sessions in a cluster of two versions. */
+    /** The same with front ends of 0.1 and 0.2. */
+    OLDFRONTENDS,
+    /** Logins and senders in a cluster of two versions. */
     MIXED,
-
-    /** Commands of two versions; what an earlier one would misread is refused. */
+    /** Sessions in a cluster of two versions. */
+    SESSIONS,
+    /** What an earlier version would misread is refused. */
     OLDEST,
-
-    /** Cassandra, and nodes that find each other. */
+    /** Commands and buckets of two versions. */
+    COMMANDS,
+    /** The store on Cassandra, also with nodes that are replaced or cut off. */
     CASSANDRA,
-
+    /** Nodes find each other, share work, and send events. */
+    NODES,
     /** Backups of Cassandra. */
     BACKUPS,
-
-    /** The API, the console and JMAP, also for hostile callers. */
+    /** Backups of earlier versions. */
+    OLDBACKUPS,
+    /** Whole accounts move and are erased; backups under load. */
+    MOVES,
+    /** The API, also for hostile callers. */
     HTTP,
-
-    /** Other programs use Culver. */
+    /** The console in a browser. */
+    CONSOLE,
+    /** JMAP with other programs and on Cassandra; a stolen front end. */
+    JMAP,
+    /** Mail programs use Culver. */
     CLIENTS,
-
-    /** Large accounts, and many of them. */
+    /** Long histories, their ids, and streams of their events. */
+    PAST,
+    /** Large messages, and many accounts. */
     LARGE,
-
-    /** Proxies, webmail and the machine around Culver. */
+    /** Proxies, MTAs, webmail and the machine around Culver. */
     NEIGHBOURS
 }
