@@ -24,6 +24,9 @@ public final class PortableAddresses {
                             + ATOMS
                             + ")?");
 
+    /** What East Asian keyboards write between labels. RFC 5895 §2 */
+    private static final Pattern WIDE_DOT = Pattern.compile("[。．｡]");
+
     private PortableAddresses() {}
 
     /** The same address, with A-labels in its domain if that has any. RFC 5890 §2.3.2.1 */
@@ -31,7 +34,7 @@ public final class PortableAddresses {
         int domain = address.lastIndexOf('@') + 1;
         return domain == 0
                 ? address
-                : DomainSpelling.ascii(address.substring(domain))
+                : DomainSpelling.ascii(WIDE_DOT.matcher(address.substring(domain)).replaceAll("."))
                         .map(ascii -> address.substring(0, domain) + ascii)
                         .orElse(address);
     }

@@ -16,6 +16,7 @@ class PortableAddressesTest {
                     reply-to: "a b"@ü.de                 | reply-to: "a b"@xn--tda.de
                     Resent-Cc: "a@ü.de" (a@ü.de) <a@ü.de> | Resent-Cc: "a@ü.de" (a@ü.de) <a@xn--tda.de>
                     To: jörg@ü.de, a@-ü.de, ü@           | To: jörg@ü.de, a@-ü.de, ü@
+                    To: z@日本。example                  | To: z@xn--wgv71a.example
                     Subject: a@ü.de                      | Subject: a@ü.de
                     """)
     void rewritesOnlyTheDomainsOfAddresses(String field, String expected) {
