@@ -12,6 +12,7 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Paged;
 import io.culver.node.api.Right;
 import io.culver.node.past.timeline.Loss;
+import io.culver.node.past.timeline.TimelineLimits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,8 +41,13 @@ public record ListMissing(
         @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,
         @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
         implements Operation<PastTopic, ListMissing.Missing>, Paged {
-    /** A page of losses. */
-    public record Missing(List<Entry> losses, Optional<String> next) {}
+    /**
+     * A page of losses.
+     *
+     * @param sharedBy who shares mailboxes with the account. What has left these is a loss of their
+     *     owner
+     */
+    public record Missing(List<Entry> losses, Optional<String> next, List<LoginName> sharedBy) {}
 
     /**
      * What one row of the timeline has lost.
@@ -77,7 +83,13 @@ public record ListMissing(
                 Cursors.page(this, losses.stream()).stream()
                         .map(loss -> entry(loss, authors.apply(loss.author())))
                         .toList();
-        return new Missing(page, Cursors.after(this, page));
+        List<LoginName> sharedBy =
+                TimelineView.of(this, on, account, id)
+                        .shared()
+                        .flatMap(it -> it.owner().stream())
+                        .limit(TimelineLimits.OWNERS)
+                        .toList();
+        return new Missing(page, Cursors.after(this, page), sharedBy);
     }
 
     private static Entry entry(Loss loss, ChangeAuthor by) {
@@ -108,6 +120,11 @@ public record ListMissing(
         }
         if (missing.losses().isEmpty()) {
             out.note("nothing is missing");
+        }
+        if (missing.next().isEmpty()) {
+            missing.sharedBy()
+                    .forEach(it ->
+                            out.note("for the mailboxes that " + it + " shares, give that name"));
         }
     }
 }

@@ -237,6 +237,17 @@ class LostMailTest {
     }
 
     @Test
+    void aGuestsListOfLossesNamesTheOwnerWhoHasTheRest() {
+        var it = new Accidents(api, root, 0);
+        it.ada.imap("SELECT" + teamsInbox(it), "STORE 1 +FLAGS (\\Deleted)", "EXPUNGE");
+
+        assertEquals(
+                new ListMissing.Missing(List.of(), empty(), List.of(name(it.team))),
+                api.run(new ListMissing(name(it.ada), empty(), empty(), empty(), empty())));
+        assertEquals(1, missing(it.team).size());
+    }
+
+    @Test
     void aMoveOutOfATeamIsOneRowForItsGuest() {
         var it = new Accidents(api, root, 0);
         it.ada.imap("SELECT" + teamsInbox(it), "MOVE 1:2 Tax");
@@ -271,6 +282,11 @@ class LostMailTest {
         JsonNode page = api.call(token, "timeline show", "account", ada.name()).ok();
         assertEquals("moved", page.at("/rows/0/kind").asText());
         assertFalse(page.toString().matches(".*(Payslip|Archive|b\\.example).*"), page::toString);
+        assertFalse(
+                api.call(token, "account missing", "account", ada.name())
+                        .ok()
+                        .toString()
+                        .contains(team));
         assertEquals(1, rows(ada).getFirst().copies().size());
     }
 
