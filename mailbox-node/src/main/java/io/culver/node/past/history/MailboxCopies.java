@@ -62,7 +62,11 @@ final class MailboxCopies {
             copies.add(new Copy(past, name, existing.map(it -> it.messages().count()).orElse(0L)));
         }
         if (copies.stream().allMatch(this::isWhole)) {
-            throw exists(copies.getFirst().name());
+            throw new MailException(
+                    MailError.ALREADY_EXISTS,
+                    "Mailbox "
+                            + copies.getFirst().name()
+                            + " already exists, and nothing is left to restore");
         }
     }
 
