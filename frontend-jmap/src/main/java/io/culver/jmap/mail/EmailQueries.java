@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.MethodError;
 import io.culver.jmap.message.EmailKeywords;
+import io.culver.model.DomainSpelling;
 import io.culver.model.MailError;
 import io.culver.model.MailboxId;
+import io.culver.model.PortableAddresses;
 import io.culver.model.SearchCriteria;
 import io.culver.model.SortKey;
 import io.culver.model.email.EmailFilter;
@@ -13,7 +15,9 @@ import io.culver.model.email.EmailLimits;
 import io.culver.model.email.EmailQuery;
 import io.culver.model.email.ObjectIds;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -50,6 +54,8 @@ final class EmailQueries {
             Pattern.compile(
                     "\"((?:[^\"\\\\]++|\\\\.)*+)\"|'((?:[^'\\\\]++|\\\\.)*+)'|\\S+",
                     Pattern.UNICODE_CHARACTER_CLASS);
+
+    private static final Set<String> ADDRESS_FIELDS = Set.of("from", "to", "cc", "bcc");
 
     private static final int TEXT_MAX = 1_000;
 
@@ -194,10 +200,27 @@ final class EmailQueries {
         }
         return new EmailFilter.Group(
                 EmailFilter.Operator.AND,
-                searched(text).stream()
-                        .map(place)
-                        .<EmailFilter>map(EmailFilter.Text::new)
-                        .toList());
+                searched(text).stream().map(it -> inAnySpelling(it, place)).toList());
+    }
+
+    /** Users type a domain in Unicode, and address fields have it with A-labels. */
+    private static EmailFilter inAnySpelling(
+            String term, Function<String, SearchCriteria.OfText> place) {
+        SearchCriteria.OfText typed = place.apply(term);
+        boolean isAddress =
+                typed instanceof SearchCriteria.Header(var field, _)
+                        ? ADDRESS_FIELDS.contains(field.toLowerCase(Locale.ROOT))
+                        : term.contains("@");
+        String portable =
+                term.contains("@")
+                        ? PortableAddresses.withAsciiDomain(term)
+                        : DomainSpelling.ascii(term).orElse(term);
+        if (!isAddress || portable.equals(term)) {
+            return new EmailFilter.Text(typed);
+        }
+        return new EmailFilter.Group(
+                EmailFilter.Operator.OR,
+                List.of(new EmailFilter.Text(typed), new EmailFilter.Text(place.apply(portable))));
     }
 
     /** The words and phrases of a text. */
