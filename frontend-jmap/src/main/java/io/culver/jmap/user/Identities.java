@@ -113,13 +113,7 @@ public final class Identities {
             var wrong = new WrongProperties();
             String given = wrong.read(it.get("email"), Given::text).orElse("");
             wrong.refuse();
-            String address =
-                    addresses.stream()
-                            .filter(given::equalsIgnoreCase)
-                            .findAny()
-                            .orElseThrow(() ->
-                                    new SetError(
-                                            "forbiddenFrom", "This is no address of the account"));
+            String address = addressFor(given);
             return PatchObject.differing(
                     store(
                             identity(
@@ -150,6 +144,13 @@ public final class Identities {
             all.remove(id);
         });
         return call.changed(Optional.of(before.state()), objects().state(), results);
+    }
+
+    private String addressFor(String given) {
+        if (addresses.stream().noneMatch(it -> SenderIdentity.isFormOf(given, it))) {
+            throw new SetError("forbiddenFrom", "This is no address of the account");
+        }
+        return addresses.stream().filter(given::equalsIgnoreCase).findAny().orElse(given);
     }
 
     private ObjectNode store(ObjectNode identity) {

@@ -1,12 +1,15 @@
 package io.culver.model.email;
 
 import io.culver.model.AnnotationName;
+import io.culver.model.DomainSpelling;
 import io.culver.model.Octets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * An address that a user may send from, with their settings for it. RFC 8621 §6
@@ -18,15 +21,41 @@ import java.util.function.Function;
  * <p>An annotation gives no right to send: it is ignored unless the account has its address.
  *
  * @param id {@code i} and 12 hexadecimal digits
- * @param address one of the account's addresses
+ * @param address one of the account's addresses, or {@link #isFormOf another form} of it
  * @param stored the JSON that the user has set; empty if they have set none
  */
 public record SenderIdentity(String id, String address, Octets stored) {
     private static final String PREFIX = "/private/vendor/culver/identity/";
 
+    /** RFC 5233 §1; RFC 5321 §4.5.3.1.1 */
+    private static final Pattern DETAIL =
+            Pattern.compile("(\\+[^\\p{C}\\p{Z}()<>\\[\\]:;@\\\\,\"]{0,62})?");
+
     /** The id of an address's first identity. It is derived, so that it need not be stored. */
     public static String idOf(String address) {
         return "i" + HashedState.hash(address);
+    }
+
+    /**
+     * Whether an address is the account's own one, perhaps with a detail or the other spelling of
+     * its domain. The right to send under it is checked for each message.
+     */
+    public static boolean isFormOf(String address, String own) {
+        return detail(address, own).isPresent();
+    }
+
+    /** What a form adds to the local part, such as {@code +shop}. Absent for any other address. */
+    public static Optional<String> detail(String address, String own) {
+        int at = address.lastIndexOf('@');
+        int ownAt = own.lastIndexOf('@');
+        if (ownAt < 1 || at < ownAt || !address.regionMatches(true, 0, own, 0, ownAt)) {
+            return Optional.empty();
+        }
+        boolean isSameDomain =
+                DomainSpelling.unicode(address.substring(at + 1))
+                        .equalsIgnoreCase(DomainSpelling.unicode(own.substring(ownAt + 1)));
+        return Optional.of(address.substring(ownAt, at))
+                .filter(it -> isSameDomain && DETAIL.matcher(it).matches());
     }
 
     /** The name of the annotation that stores the identity with this id. */
@@ -62,7 +91,7 @@ public record SenderIdentity(String id, String address, Octets stored) {
             }
             String id = annotation.getKey().value().substring(PREFIX.length());
             String address = addressIn.apply(annotation.getValue());
-            if (addresses.contains(address)) {
+            if (addresses.stream().anyMatch(it -> isFormOf(address, it))) {
                 // A first identity that the user has changed is replaced, and keeps its position.
                 byId.put(id, new SenderIdentity(id, address, annotation.getValue()));
             }

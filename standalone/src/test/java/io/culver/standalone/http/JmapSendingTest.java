@@ -352,7 +352,13 @@ class JmapSendingTest extends JmapFixture {
         String shop = ada.name().replace("@", "+shop@");
         assertEquals("", sendAs(ada, shop));
         assertEquals("OK " + ada.name(), sendersForPostfix(shop));
+        String named = ada.create("Identity", "email: '" + shop + "'");
+        String mail = of("From: ADA~To: b@x").replace(identity(), named);
+        assertEquals("", send(mail));
+        assertEquals("MAIL FROM:<" + shop + ">", relay.accepted().getLast().mail());
+
         var _ = addNamed(shop);
+        assertEquals("forbiddenMailFrom", send(mail));
         assertEquals("forbiddenFrom", sendAs(ada, shop));
         assertEquals("OK " + shop, sendersForPostfix(shop));
         assertEquals(
@@ -448,6 +454,15 @@ class JmapSendingTest extends JmapFixture {
                         .at("/created/a/id")
                         .asText();
         assertEquals("", send("identityId: '" + identity() + "', emailId: '" + imported + "'"));
+        assertEquals("", user.tryCreate("Identity", "email: 'ada@xn--bcher-kva.example'"));
+        for (String it :
+                List.of(
+                        "from: 'ada@bücher.example'",
+                        "from: 'Bücher'",
+                        "text: '@bücher.example'")) {
+            assertEquals(
+                    1, user.call("Email/query", "filter: {" + it + "}").path("ids").size(), it);
+        }
         assertEquals(2, relay.accepted().size());
         for (SmtpSink.Mail it : relay.accepted()) {
             assertTrue(it.mail().endsWith(">"), it.mail());

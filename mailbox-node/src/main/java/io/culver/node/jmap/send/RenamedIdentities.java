@@ -69,7 +69,7 @@ public record RenamedIdentities(SendingRights rights, AccountOwners owners) {
         stored.forEach((name, value) -> {
             Optional<Octets> moved =
                     SenderIdentity.isStoredIn(name)
-                            ? readdressed(value, from, to)
+                            ? readdressed(value, from, present)
                             : Optional.empty();
             boolean becomesFirst = name.equals(oldFirst) && !stored.containsKey(newFirst);
             if (moved.isPresent() && becomesFirst) {
@@ -85,13 +85,23 @@ public record RenamedIdentities(SendingRights rights, AccountOwners owners) {
         }
     }
 
-    /** Absent for an identity of another address. */
-    private static Optional<Octets> readdressed(Octets identity, String from, String to) {
+    /** Absent for an identity of another address, also of an alias that looks like a detail. */
+    private static Optional<Octets> readdressed(
+            Octets identity, String from, List<String> present) {
         try {
-            return JSON.readTree(identity.shared()) instanceof ObjectNode it
-                            && it.path("email").asText().equals(from)
-                    ? Optional.of(Octets.wrap(JSON.writeValueAsBytes(it.put("email", to))))
-                    : Optional.empty();
+            if (!(JSON.readTree(identity.shared()) instanceof ObjectNode it)) {
+                return Optional.empty();
+            }
+            String address = it.path("email").asText();
+            Optional<String> detail = SenderIdentity.detail(address, from);
+            if (detail.isEmpty() || (!address.equals(from) && present.contains(address))) {
+                return Optional.empty();
+            }
+            String to = present.getFirst();
+            it.put(
+                    "email",
+                    new StringBuilder(to).insert(to.lastIndexOf('@'), detail.get()).toString());
+            return Optional.of(Octets.wrap(JSON.writeValueAsBytes(it)));
         } catch (IOException _) {
             return Optional.empty(); // SETMETADATA can store any value
         }

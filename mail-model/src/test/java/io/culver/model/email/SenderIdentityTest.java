@@ -1,0 +1,24 @@
+package io.culver.model.email;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SenderIdentityTest {
+    @ParameterizedTest
+    @CsvSource({
+        "ada@ü.de, true",
+        "Ada+Shop@Ü.de, true",
+        "ada+a+b@xn--tda.de, true",
+        "adam@ü.de, false",
+        "ad@ü.de, false",
+        "ada+shop@u.de, false",
+        "ada+a b@ü.de, false",
+        "ada+a@b@ü.de, false",
+        "ada, false"
+    })
+    void aFormHasOnlyADetailOrAnotherSpelling(String address, boolean isForm) {
+        assertEquals(isForm, SenderIdentity.isFormOf(address, "ada@ü.de"));
+    }
+}
