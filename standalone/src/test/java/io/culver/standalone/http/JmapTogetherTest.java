@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
+import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.node.api.StoredFile;
 import io.culver.node.jmap.JmapTopic;
@@ -26,15 +28,20 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** JMAP where it meets the other features. */
 class JmapTogetherTest extends JmapFixture {
@@ -101,20 +108,49 @@ class JmapTogetherTest extends JmapFixture {
                 texts(ada.call("Email/changes", "sinceState: '" + state + "'").path("created")));
     }
 
-    @Test
-    void aGuestGetsNoEventForHiddenMail() {
+    /**
+     * Each event must be that of the next visible change, so one for a hidden change would come too
+     * early.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void aGuestGetsEventsOnlyForWhatTheySee(long seed) {
+        var random = new SplittableRandom(seed);
         JmapUser bob = JmapUser.add(api, root).in(ada);
         ada.imap("SETACL Archive " + bob.name() + " lr");
         var _ = bob.session();
-        String before = bob.state();
-        var request = bob.request("/jmap/events?closeafter=state&types=Email");
-        try (Stream<String> lines = api.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
-            ada.append("INBOX", "A: b\n\n");
-            ada.imap("SELECT INBOX", "STORE 1 FLAGS a", "CREATE private");
-            assertEquals(before, bob.state());
-            ada.append("Archive", "A: b\n\n");
+        try (Stream<String> lines =
+                api.send(bob.request("/jmap/events"), HttpResponse.BodyHandlers.ofLines()).body()) {
+            Iterator<String> events =
+                    lines.filter(it -> it.startsWith("data:") && it.contains(ada.account()))
+                            .iterator();
+            for (int round = 0; round < 10; round++) {
+                String before = bob.state();
+                for (int left = random.nextInt(1, 4); left > 0; left--) {
+                    changeHidden(random);
+                }
+                assertEquals(before, bob.state(), "round " + round);
 
-            assertTrue(lines.toList().toString().contains(bob.state()));
+                ada.append("Archive", "A: b\n\n");
+
+                JsonNode event = JmapUser.json(events.next().substring("data:".length()));
+                assertEquals(
+                        bob.state(),
+                        event.path("changed").path(ada.account()).path("Email").asText(),
+                        "round " + round);
+            }
+        }
+    }
+
+    private void changeHidden(RandomGenerator random) {
+        String fresh = "m" + random.nextLong(Long.MAX_VALUE);
+        switch (random.nextInt(7)) {
+            case 0 -> ada.imap("SELECT INBOX", "UID STORE 1:* +FLAGS " + fresh);
+            case 1 -> ada.imap("SELECT INBOX", "UID MOVE 1:* Trash");
+            case 2 -> ada.imap("CREATE " + fresh, "SUBSCRIBE " + fresh, "DELETE " + fresh);
+            case 3 -> ada.imap("EXAMINE Archive", "UID COPY 1:* INBOX");
+            case 4 -> ada.imap("SETMETADATA \"\" (/private/comment \"" + fresh + "\")");
+            default -> ada.append("INBOX", "A: b\n\n");
         }
     }
 
@@ -141,7 +177,10 @@ class JmapTogetherTest extends JmapFixture {
         JsonNode live = ada.email(first, "properties: ['threadId', 'keywords', 'mailboxIds']");
 
         var _ = api.run(restore);
-
+        assertTrue(
+                assertThrows(MailException.class, () -> api.run(restore))
+                        .toString()
+                        .contains("nothing is left to restore"));
         ada.imap("RENAME Then/a a2", "RENAME Then/b b2");
         List<String> copies = emailsIn("a2");
         assertEquals(live, ada.email(first, "properties: ['threadId', 'keywords', 'mailboxIds']"));
@@ -321,10 +360,17 @@ class JmapTogetherTest extends JmapFixture {
                         "Identity",
                         ada.call("Identity/get", "").at("/list/0/id").asText(),
                         "name: 'Ada', textSignature: 'Regards'"));
-        var _ = ada.create("Identity", "email: '" + ada.name() + "', textSignature: 'Yours'");
+        var _ =
+                ada.create(
+                        "Identity",
+                        "email: '"
+                                + ada.name().replace("@", "+shop@")
+                                + "', textSignature: 'Yours'");
         JmapUser king = rename(ada, "king" + ada.name());
         JsonNode found = king.call("Identity/get", "");
-        assertEquals(List.of(king.name(), king.name()), found.findValuesAsText("email"));
+        assertEquals(
+                List.of(king.name(), king.name().replace("@", "+shop@")),
+                found.findValuesAsText("email"));
         assertEquals(List.of("Ada", ""), found.findValuesAsText("name"));
         assertEquals(List.of("Regards", "Yours"), found.findValuesAsText("textSignature"));
     }
@@ -350,6 +396,19 @@ class JmapTogetherTest extends JmapFixture {
         // An unpack would bring the same id back.
         api.call(root, "account delete", "account", ada.name(), "now", true).ok();
         assertEquals(List.of(), delegates.given(owner.account()));
+    }
+
+    @Test
+    void aUserSendsForFiftyAccountsAtMost() {
+        JmapUser bob = JmapUser.add(api, root);
+        for (int i = 0; i < 50; i++) {
+            String team = i + ada.name();
+            api.call(root, "account add", "account", team, "hash", ServedApi.HASH).ok();
+            api.call(root, "mailbox sender", "account", team, "user", bob.name()).ok();
+        }
+
+        assertTrue(letSend(bob.name()).body().contains("as many accounts"));
+        assertEquals(51, bob.call("Identity/get", "").path("list").size());
     }
 
     private ServedApi.Answer letSend(String user) {
