@@ -39,6 +39,7 @@ public final class ConsoleProgram {
     private static final int CHANGES = 20_000;
     private static final int ACCOUNTS = 100_000;
     private static final int ROUNDS = 9;
+    private static final int SERIES = 8;
 
     /** Changes of one device; each has another name, so that the timeline has many rows. */
     private static final int OF_DEVICE = 40;
@@ -63,7 +64,7 @@ public final class ConsoleProgram {
                         program.text.append("- **%s**: %s\n".formatted(key, value)));
         Path directory = Path.of(arguments[1]);
         if (arguments.length > 2) {
-            program.compare(List.of(Path.of(arguments[2]), home), directory);
+            program.compare(home, Path.of(arguments[2]), directory);
         } else {
             program.run(home, directory);
         }
@@ -83,17 +84,35 @@ public final class ConsoleProgram {
         return HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
     }
 
-    /** The second series shows a server whose code is compiled. */
-    private void compare(List<Path> checkouts, Path directory)
+    /**
+     * The servers take turns, as the machine's speed varies. The last series shows compiled code.
+     */
+    private void compare(Path home, Path checkout, Path directory)
             throws IOException, InterruptedException {
-        for (Path checkout : checkouts) {
-            try (var server = start(checkout, directory);
-                    var browser = browser()) {
-                fill(server, directory);
-                logIn(browser);
-                report("\n" + checkout.getFileName() + ":\n\n");
-                measure(browser, "/timeline", "Next page");
-                measure(browser, "/timeline", "Next page");
+        var other = new ConsoleProgram();
+        try (var ours = start(home, directory);
+                var theirs = other.start(checkout, directory);
+                var browser = browser();
+                var otherBrowser = browser()) {
+            fill(theirs, directory);
+            fill(ours, directory);
+            logIn(browser);
+            other.logIn(otherBrowser);
+            report("\n| Series | This version | " + checkout.getFileName() + " |\n|---|--:|--:|\n");
+            for (int series = 1; series <= SERIES; series++) {
+                double[] millis = new double[ROUNDS];
+                double[] others = new double[ROUNDS];
+                for (int i = 0; i < ROUNDS; i++) {
+                    millis[i] = millis(browser, "/timeline", "Next page");
+                    others[i] = other.millis(otherBrowser, "/timeline", "Next page");
+                }
+                report(
+                        String.format(
+                                Locale.ROOT,
+                                "| %d | %.0f ms | %.0f ms |\n",
+                                series,
+                                Samples.of(millis).median(),
+                                Samples.of(others).median()));
             }
         }
     }
@@ -180,14 +199,7 @@ public final class ConsoleProgram {
             throws IOException, InterruptedException {
         double[] millis = new double[ROUNDS];
         for (int i = 0; i < ROUNDS; i++) {
-            long begun = System.nanoTime();
-            HttpResponse<String> page =
-                    browser.send(request(path).build(), HttpResponse.BodyHandlers.ofString());
-            millis[i] = (System.nanoTime() - begun) / 1e6;
-            if (page.statusCode() != 200 || !page.body().contains(expected)) {
-                throw new IllegalStateException(
-                        path + " returns " + page.statusCode() + " " + page.body());
-            }
+            millis[i] = millis(browser, path, expected);
         }
         String line =
                 String.format(
@@ -197,6 +209,19 @@ public final class ConsoleProgram {
                         millis[0],
                         Samples.of(millis).median());
         report(line);
+    }
+
+    private double millis(HttpClient browser, String path, String expected)
+            throws IOException, InterruptedException {
+        long begun = System.nanoTime();
+        HttpResponse<String> page =
+                browser.send(request(path).build(), HttpResponse.BodyHandlers.ofString());
+        double millis = (System.nanoTime() - begun) / 1e6;
+        if (page.statusCode() != 200 || !page.body().contains(expected)) {
+            throw new IllegalStateException(
+                    path + " returns " + page.statusCode() + " " + page.body());
+        }
+        return millis;
     }
 
     private void report(String line) {
