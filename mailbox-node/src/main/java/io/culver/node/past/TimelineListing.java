@@ -4,6 +4,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.node.past.history.Author;
 import io.culver.node.past.history.EmailSet;
 import io.culver.node.past.timeline.Found;
 import io.culver.node.past.timeline.Reading.Source;
@@ -11,6 +12,7 @@ import io.culver.node.past.timeline.Row;
 import io.culver.node.past.timeline.TimelineLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -103,9 +105,11 @@ final class TimelineListing {
         isComplete &= matches.map(TimelineView.Matches::isComplete).orElse(true);
         SequencedSet<MailboxName> named = new LinkedHashSet<>();
         SequencedMap<String, ShowTimeline.Device> seen = new LinkedHashMap<>();
+        Map<Author, ChangeAuthor> authors = new HashMap<>();
         long room = Cursors.of(wanted).orElse(0L) + wanted.pageSize();
         for (Row it : found.rows()) {
-            ChangeAuthor by = view.author(source, it.author());
+            ChangeAuthor by =
+                    authors.computeIfAbsent(it.author(), author -> view.author(source, author));
             String device = TimelineView.device(by);
             List<MailboxName> names =
                     Stream.concat(

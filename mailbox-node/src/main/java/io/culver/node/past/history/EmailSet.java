@@ -18,7 +18,9 @@ public final class EmailSet {
     /** Up to this size, looking each id up is quicker than copying bitmaps. */
     private static final int FEW = 32;
 
-    private final Roaring64NavigableMap ids = new Roaring64NavigableMap();
+    /** Nearly all ids are in one bitmap, so cached counts would cost more than they save. */
+    private final Roaring64NavigableMap ids =
+            new Roaring64NavigableMap(/* signedLongs= */ false, /* cacheCardinalities= */ false);
 
     /** The contents of these messages. */
     public static EmailSet of(Messages messages) {
@@ -71,7 +73,11 @@ public final class EmailSet {
     }
 
     public void addAll(EmailSet other) {
-        ids.or(other.ids);
+        if (other.size() > FEW) {
+            ids.or(other.ids);
+        } else {
+            other.ids.forEach(ids::addLong);
+        }
     }
 
     public void removeAll(EmailSet other) {
@@ -124,7 +130,7 @@ public final class EmailSet {
     }
 
     public boolean isEmpty() {
-        return size() == 0;
+        return ids.isEmpty();
     }
 
     /** The {@code count} highest ids, which are those of the newest contents, descending. */

@@ -5,6 +5,7 @@ import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.Origin;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -36,5 +37,28 @@ record Device(Optional<AccountId> guest, Origin origin) {
             return new Device(guest, new Origin.Login("", Instant.EPOCH, it.credential(), client));
         }
         return new Device(guest, Origin.UNKNOWN);
+    }
+
+    /**
+     * Written out, as Java does not inline the generated methods of records that are nested so
+     * deeply.
+     */
+    @Override
+    public boolean equals(Object other) {
+        if (!(other instanceof Device that) || !guest.equals(that.guest)) {
+            return false;
+        }
+        return origin instanceof Origin.Login one && that.origin instanceof Origin.Login two
+                ? one.credential().equals(two.credential())
+                        && one.client().program().equals(two.client().program())
+                        && one.client().address().equals(two.client().address())
+                : origin.equals(that.origin);
+    }
+
+    @Override
+    public int hashCode() {
+        return origin instanceof Origin.Login it
+                ? Objects.hash(guest, it.credential(), it.client().program(), it.client().address())
+                : Objects.hash(guest, origin);
     }
 }
