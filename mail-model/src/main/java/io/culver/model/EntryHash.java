@@ -19,7 +19,7 @@ public record EntryHash(UUID value) {
     }
 
     public static EntryHash of(Octets entry) {
-        return of(entry.asReadOnlyBuffer());
+        return of(ByteBuffer.wrap(entry.shared())); // a read-only buffer would be copied
     }
 
     private static EntryHash of(ByteBuffer octets) {

@@ -42,6 +42,9 @@ public final class Flags implements Iterable<Flag> {
     }
 
     public Flags plus(Flags added) {
+        if (isEmpty()) {
+            return added;
+        }
         SortedSet<Flag> union = new TreeSet<>(flags);
         return union.addAll(added.flags) ? copyOf(union) : this;
     }

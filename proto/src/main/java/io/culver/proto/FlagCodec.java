@@ -4,6 +4,7 @@ import io.culver.model.Flag;
 import io.culver.model.FlagChange;
 import io.culver.model.Flags;
 import io.culver.proto.model.v1.ModelProto;
+import java.util.Arrays;
 import java.util.List;
 
 /** Flags, keywords and changes of flags. */
@@ -17,7 +18,9 @@ public final class FlagCodec {
     }
 
     public static Flags decode(ModelProto.Flags message) {
-        return Flags.copyOf(flags(message.getNamesList()));
+        return message.getNamesCount() == 0
+                ? Flags.NONE
+                : Flags.copyOf(flags(message.getNamesList()));
     }
 
     public static ModelProto.FlagChange encode(FlagChange change) {
@@ -51,7 +54,10 @@ public final class FlagCodec {
     }
 
     static List<Flag> flags(List<String> names) {
-        return names.stream().map(FlagCodec::flag).toList();
+        // No stream: a replay calls this for each message.
+        Flag[] flags = new Flag[names.size()];
+        Arrays.setAll(flags, i -> flag(names.get(i)));
+        return List.of(flags);
     }
 
     static Flag flag(String name) {

@@ -225,7 +225,8 @@ public record MailboxState(
     }
 
     MailboxState append(List<NewMessage> added, Uid first, Stamp stamp) {
-        Keywords all = keywords.plus(added.stream().flatMap(it -> it.flags().stream()));
+        Keywords all =
+                keywords.plus(added.stream().mapMulti((it, flags) -> it.flags().forEach(flags)));
         return with(first.plus(added.size()), stamp.seq(), all, messages.plus(added, first, stamp))
                 .claimSeen(UidSet.of(first, first.plus(added.size() - 1L)), stamp);
     }

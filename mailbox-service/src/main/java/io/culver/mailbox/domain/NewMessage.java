@@ -8,6 +8,9 @@ import io.culver.model.MessageRow;
 import io.culver.model.ThreadId;
 import io.culver.model.Uid;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,7 +39,15 @@ public record NewMessage(
 
     /** These messages of a mailbox, to be appended to another one. */
     public static List<NewMessage> all(List<SelectedRows> selected) {
-        return stream(selected).toList();
+        // No stream: a replay calls this for each change, mostly with one message.
+        List<NewMessage> all = new ArrayList<>();
+        for (SelectedRows it : selected) {
+            BitSet rows = it.rows();
+            for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
+                all.add(of(it.segment(), row));
+            }
+        }
+        return Collections.unmodifiableList(all);
     }
 
     /** As {@link #all(List)}, one segment at a time. */

@@ -95,7 +95,8 @@ public final class ChecksummedFrame {
      */
     public static <M, T> T open(
             Octets octets, Parser<M> parser, Function<M, T> decode, long... place) {
-        ByteBuffer message = open(octets.asReadOnlyBuffer(), place);
+        // The checksum and the parser would each copy a read-only buffer.
+        ByteBuffer message = open(ByteBuffer.wrap(octets.shared()), place);
         try {
             return decode.apply(parser.parseFrom(message));
         } catch (MailException refusal) {
