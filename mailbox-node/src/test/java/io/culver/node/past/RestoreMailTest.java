@@ -227,6 +227,22 @@ class RestoreMailTest {
         assertEquals(Optional.of(work), scripts().active());
     }
 
+    @Test
+    void shortensTheLongestNamesOfScripts() {
+        fill("a", 1);
+        List<String> names = List.of("😀".repeat(127) + "a", "😀".repeat(127) + "b");
+        names.forEach(it -> putScript(it, "keep;"));
+        Instant then = clock.instant();
+        clock.advance(Duration.ofHours(1));
+        names.forEach(it -> putScript(it, "stop;"));
+
+        restore(then);
+
+        assertEquals(
+                List.of("keep;", "keep;", "stop;", "stop;"),
+                List.copyOf(scripts().texts().values()));
+    }
+
     private UserScripts scripts() {
         return UserScripts.of(owner().current().annotations().values());
     }
