@@ -357,6 +357,22 @@ class LostMailTest {
         assertEquals(1, bringBack(ada, List.of(), false).messages());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'X-TUID: 0123456789ab~Subject: one', 0",
+        "'X-TUID: 0123456789ab~Subject: two', 1",
+        "'Subject: one', 1"
+    })
+    void anUploadWithoutAMessageIdIsAMoveOnlyWithTheMark(String header, int lost) {
+        JmapUser ada = JmapUser.add(api, root);
+        var _ = ada.append("INBOX", "Subject: one\n\n");
+        ada.imap("SELECT INBOX", "STORE 1 +FLAGS (\\Deleted)", "EXPUNGE");
+
+        var _ = ada.append("Archive", header.replace('~', '\n') + "\n\n");
+
+        assertEquals(lost, missing(ada).size());
+    }
+
     @Test
     void aPackKeepsWhatWasUndone() {
         JmapUser ada = JmapUser.add(api, root);

@@ -7,6 +7,7 @@ import io.culver.mailbox.domain.SelectedRows;
 import io.culver.model.AccountId;
 import io.culver.model.MailboxId;
 import io.culver.model.Origin;
+import io.culver.model.ThreadId;
 import io.culver.node.past.history.EmailSet;
 import io.culver.node.past.history.PastChange;
 import io.culver.node.past.history.PastLimits;
@@ -32,8 +33,15 @@ final class Reuploads {
     /** The thread comes from the header, so other messages seldom have the same key. */
     private record Key(long thread, long octets) {
         static Key of(NewMessage message, int moreOctets) {
-            return new Key(message.thread().value(), message.size().octets() + moreOctets);
+            return new Key(
+                    lacksIds(message) ? 0 : message.thread().value(),
+                    message.size().octets() + moreOctets);
         }
+    }
+
+    /** Without a Message-ID, each upload is a thread of its own. */
+    private static boolean lacksIds(NewMessage message) {
+        return message.thread().equals(ThreadId.alone(message.email()));
     }
 
     /** The upload or deletion of one message. */
@@ -114,7 +122,8 @@ final class Reuploads {
             Map<Key, Half> halves, List<NewMessage> messages, int mark, Predicate<Half> fits) {
         List<Pair> pairs = new ArrayList<>();
         for (NewMessage it : messages) {
-            for (int more : new int[] {mark, 0}) {
+            // Without ids, only the mark tells a move from another message of the same size.
+            for (int more : lacksIds(it) ? new int[] {mark} : new int[] {mark, 0}) {
                 Half half = halves.get(Key.of(it, more));
                 if (half != null
                         && fits.test(half)
