@@ -416,6 +416,19 @@ class JmapSendingTest extends JmapFixture {
     }
 
     @Test
+    void aRightForTheNextHolderOfANameLeavesThatOfTheFormerOne() throws IOException {
+        JmapUser bob = JmapUser.add(api, root);
+        letSend(bob.name(), true).ok();
+        String both = "OK " + ada.name() + "," + rename(bob, "r" + bob.name()).name();
+
+        letSend(addNamed(bob.name()).name(), true).ok();
+        assertEquals(both + "," + bob.name(), sendersForPostfix(ada.name()));
+
+        letSend(bob.name(), false).ok();
+        assertEquals(both, sendersForPostfix(ada.name()));
+    }
+
+    @Test
     void theOwnerGivesSeesAndRevokesTheRightInTheConsole() {
         JmapUser bob = JmapUser.add(api, root);
         Browser own = Browser.of(api, ada.name());

@@ -84,7 +84,11 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
         UnaryOperator<Row> adding =
                 row ->
                         new Row(
-                                plus(without(row.delegates, it -> it.name.equals(name)), added),
+                                plus(
+                                        row.delegates.stream()
+                                                .flatMap(it -> beside(added, it).stream())
+                                                .toList(),
+                                        added),
                                 row.owners);
         var _ =
                 adding.apply(
@@ -109,6 +113,16 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
         boolean wasGiven = row(owner).delegates.stream().anyMatch(it -> it.matches(named));
         removeIf(owner, it -> it.matches(named));
         return wasGiven;
+    }
+
+    /** A former holder of the added name keeps their right, under the name that they have now. */
+    private Optional<Delegate> beside(Delegate added, Delegate earlier) {
+        if (!earlier.name.equals(added.name) || earlier.equals(added)) {
+            return Optional.of(earlier);
+        }
+        return earlier.account()
+                .flatMap(this::entry)
+                .map(it -> new Delegate(it.login(), earlier.id));
     }
 
     /** Removes an erased account from the rows of all others. */
