@@ -55,7 +55,9 @@ public record SenderIdentity(String id, String address, Octets stored) {
                 DomainSpelling.unicode(address.substring(at + 1))
                         .equalsIgnoreCase(DomainSpelling.unicode(own.substring(ownAt + 1)));
         return Optional.of(address.substring(ownAt, at))
-                .filter(it -> isSameDomain && DETAIL.matcher(it).matches());
+                .filter(it -> isSameDomain && DETAIL.matcher(it).matches())
+                .filter(it ->
+                        it.isEmpty() || !own.contains("+")); // a detail begins at the first plus
     }
 
     /** The name of the annotation that stores the identity with this id. */

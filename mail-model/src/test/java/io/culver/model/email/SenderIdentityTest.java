@@ -1,7 +1,9 @@
 package io.culver.model.email;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,5 +22,10 @@ class SenderIdentityTest {
     })
     void aFormHasOnlyADetailOrAnotherSpelling(String address, boolean isForm) {
         assertEquals(isForm, SenderIdentity.isFormOf(address, "ada@ü.de"));
+    }
+
+    @Test
+    void anAliasWithAPlusHasNoDetails() {
+        assertFalse(SenderIdentity.isFormOf("x+y+z@a.de", "x+y@a.de"));
     }
 }
