@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -221,7 +222,14 @@ final class SmtpConnection extends SMTPTransport {
         }
         return new MailException(
                 refusal.startsWith("5") ? MailError.CANNOT : MailError.UNAVAILABLE,
-                "The relay replied: " + oneLine(refusal));
+                "The relay replied: " + oneLine(asUtf8(refusal)));
+    }
+
+    /**
+     * The library takes each octet for a character. A reply may quote an address. RFC 6531 §3.7.4
+     */
+    private static String asUtf8(String reply) {
+        return new String(reply.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
     private static String oneLine(String text) {

@@ -184,6 +184,7 @@ class SmtpRelayTest {
         "MAIL, close, UNAVAILABLE",
         "RCPT, 450 4.1.2 Later, UNAVAILABLE",
         "RCPT, 554 5.7.1 Relay access denied, CANNOT",
+        "RCPT, 550 5.1.1 <νίκος@example.org>: User unknown, CANNOT",
         "RCPT, close, UNAVAILABLE",
         "DATA, 451 4.3.0 Later, UNAVAILABLE",
         "DATA, 554 5.5.1 Never, CANNOT",
