@@ -10,78 +10,22 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.culver.standalone.server.LookupClient;
 import io.culver.testkit.net.LmtpClient;
-import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.net.SmtpSink;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class JmapSendingTest extends JmapFixture {
-    private final int port = ReservedPort.next();
-    private SmtpSink relay;
-
-    @Override
-    Map<String, Object> settings(Path data) {
-        return Map.of(
-                "culver.lmtp.relay",
-                "127.0.0.1:" + port,
-                "culver.lmtp.enabled",
-                true,
-                "culver.lmtp.port",
-                0,
-                "culver.lookup.enabled",
-                true,
-                "culver.lookup.port",
-                0);
-    }
-
-    @BeforeEach
-    void listen() throws IOException {
-        relay = new SmtpSink(port, "SIZE 1000000", "SMTPUTF8");
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        relay.close();
-    }
-
-    private String identity() {
-        return ada.call("Identity/get", "").at("/list/0/id").asText();
-    }
-
-    /**
-     * The properties of a submission. In the header, ADA stands for the user's address, and a tilde
-     * for a line end.
-     */
-    private String of(String header) {
-        return "identityId: '"
-                + identity()
-                + "', emailId: '"
-                + ada.append(
-                        "Drafts",
-                        header.replace("ADA", ada.name()).replace('~', '\n') + "\n\nText\n")
-                + "'";
-    }
-
-    private String send(String properties) {
-        return ada.tryCreate("EmailSubmission", properties);
-    }
-
+class JmapSendingTest extends SendingFixture {
     /** RFC 8621 §7, §7.3, §7.5 */
     @Test
     void sendsWithoutBccAndThenFilesTheDraft() {
@@ -315,137 +259,6 @@ class JmapSendingTest extends JmapFixture {
         assertEquals(
                 Collections.nCopies(2, "MAIL FROM:<" + ada.name() + ">"),
                 relay.accepted().stream().map(it -> it.mail()).toList());
-    }
-
-    private static String submission(JmapUser user, String from) {
-        String email =
-                user.create(
-                        "Email",
-                        user.into("Drafts")
-                                + ", from: [{email: '"
-                                + from
-                                + "'}], to: [{email: 'b@x'}]");
-        return "identityId: "
-                + user.call("Identity/get", "").at("/list/0/id")
-                + ", emailId: '"
-                + email
-                + "'";
-    }
-
-    private static String sendAs(JmapUser user, String from) {
-        return user.tryCreate("EmailSubmission", submission(user, from));
-    }
-
-    private String sendersForPostfix(String address) throws IOException {
-        try (var postfix = new LookupClient(api.server.lookup().orElseThrow())) {
-            return postfix.find("senders", address);
-        }
-    }
-
-    private ServedApi.Answer letSend(String user, boolean isAllowed) {
-        return api.call(
-                root, "mailbox sender", "account", ada.name(), "user", user, "remove", !isAllowed);
-    }
-
-    @Test
-    void aDetailIsAllowedUnlessItIsAnotherAccountsName() throws IOException {
-        String shop = ada.name().replace("@", "+shop@");
-        assertEquals("", sendAs(ada, shop));
-        assertEquals("OK " + ada.name(), sendersForPostfix(shop));
-        String named = ada.create("Identity", "email: '" + shop + "'");
-        String mail = of("From: ADA~To: b@x").replace(identity(), named);
-        assertEquals("", send(mail));
-        assertEquals("MAIL FROM:<" + shop + ">", relay.accepted().getLast().mail());
-
-        var _ = addNamed(shop);
-        assertEquals("forbiddenMailFrom", send(mail));
-        assertEquals("forbiddenFrom", sendAs(ada, shop));
-        assertEquals("OK " + shop, sendersForPostfix(shop));
-        assertEquals(
-                "invalidEmail from",
-                send(of("From: " + "ADA,~ ".repeat(19) + "ADA~Sender: ADA~To: b@x")));
-    }
-
-    @Test
-    void aDelegateSendsFromBothAccountsUntilTheRightEnds() throws IOException {
-        JmapUser bob = JmapUser.add(api, root);
-        ada.imap("SETACL Drafts " + bob.name() + " lrswite");
-        letSend(bob.name(), true).ok();
-        assertTrue(
-                bob.session()
-                        .path("accounts")
-                        .path(ada.account())
-                        .toString()
-                        .contains("maxDelayedSend"));
-        JmapUser guest = bob.in(ada);
-        assertEquals(List.of("drafts"), guest.call("Mailbox/get", "").findValuesAsText("role"));
-        assertEquals(
-                List.of(bob.name(), ada.name()),
-                bob.call("Identity/get", "").findValuesAsText("email"));
-        assertEquals(List.of(ada.name()), guest.call("Identity/get", "").findValuesAsText("email"));
-        assertEquals("OK " + ada.name() + "," + bob.name(), sendersForPostfix(ada.name()));
-        String shared = submission(guest, ada.name());
-        assertEquals("", guest.tryCreate("EmailSubmission", shared) + sendAs(bob, ada.name()));
-        assertEquals("MAIL FROM:<" + ada.name() + ">", relay.accepted().getFirst().mail());
-        assertEquals("forbiddenFrom", sendAs(ada, bob.name()));
-        ada.imap("SETACL Sent " + bob.name() + " lr", "SETACL Drafts " + bob.name() + " l");
-        assertEquals("invalidProperties emailId", guest.tryCreate("EmailSubmission", shared));
-        ada.imap("SETACL Drafts " + bob.name() + " lr");
-
-        letSend(bob.name(), false).ok();
-        assertEquals("invalidProperties identityId", guest.tryCreate("EmailSubmission", shared));
-        assertEquals("forbiddenFrom", sendAs(bob, ada.name()));
-        assertEquals("OK " + ada.name(), sendersForPostfix(ada.name()));
-        assertEquals(2, relay.accepted().size());
-    }
-
-    @Test
-    void theRightAndTheSignatureFollowTheAccountsAndNotTheirNames() throws IOException {
-        JmapUser bob = JmapUser.add(api, root);
-        letSend(bob.name(), true).ok();
-        assertEquals("", bob.update("Identity", identity(), "name: 'Team'"));
-        JmapUser robert = rename(bob, "r" + bob.name());
-        String team = rename(ada, "t" + ada.name()).name();
-        api.call(root, "account disable", "account", team).ok();
-        assertEquals("forbiddenFrom", sendAs(addNamed(bob.name()), team));
-        assertEquals("", sendAs(robert, team));
-        assertEquals(List.of("", "Team"), robert.call("Identity/get", "").findValuesAsText("name"));
-        assertEquals("OK " + team + "," + robert.name(), sendersForPostfix(team));
-        api.call(root, "account disable", "account", robert.name()).ok();
-        assertEquals("OK " + team, sendersForPostfix(team));
-    }
-
-    @Test
-    void aRightForTheNextHolderOfANameLeavesThatOfTheFormerOne() throws IOException {
-        JmapUser bob = JmapUser.add(api, root);
-        letSend(bob.name(), true).ok();
-        String both = "OK " + ada.name() + "," + rename(bob, "r" + bob.name()).name();
-
-        letSend(addNamed(bob.name()).name(), true).ok();
-        assertEquals(both + "," + bob.name(), sendersForPostfix(ada.name()));
-
-        letSend(bob.name(), false).ok();
-        assertEquals(both, sendersForPostfix(ada.name()));
-    }
-
-    @Test
-    void theOwnerGivesSeesAndRevokesTheRightInTheConsole() {
-        JmapUser bob = JmapUser.add(api, root);
-        Browser own = Browser.of(api, ada.name());
-        assertEquals(200, own.get("/sharing/sender").status());
-        own.post("/sharing/sender", "sender", bob.name(), "present", "wrong");
-        assertEquals("forbiddenFrom", sendAs(bob, ada.name()));
-        for (String form :
-                List.of("/sharing/remove-sender", "/safety/remove-sender", "/safety/lock-out")) {
-            own.post("/sharing/sender", "sender", bob.name(), "present", ServedApi.PASSWORD);
-            assertEquals("", sendAs(bob, ada.name()));
-            for (String page : List.of("/sharing", "/safety", "/safety/lock-out/access")) {
-                assertTrue(own.get(page).body().contains("may send mail under"), page);
-            }
-            own.post(form, "sender", bob.name(), "ticked", "sender " + bob.name());
-            assertEquals("forbiddenFrom", sendAs(bob, ada.name()), form);
-        }
-        assertTrue(own.get("/safety").body().contains("Right to send withdrawn"));
     }
 
     /** RFC 6531 §3.2 */
