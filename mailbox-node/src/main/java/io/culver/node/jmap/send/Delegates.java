@@ -81,15 +81,7 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
     public void add(DirectoryEntry owner, LoginName name) {
         Optional<DirectoryEntry> user = directory.find(name);
         var added = new Delegate(name, user.map(it -> it.account().toString()));
-        UnaryOperator<Row> adding =
-                row ->
-                        new Row(
-                                plus(
-                                        row.delegates.stream()
-                                                .flatMap(it -> beside(added, it).stream())
-                                                .toList(),
-                                        added),
-                                row.owners);
+        UnaryOperator<Row> adding = row -> new Row(with(row.delegates, added), row.owners);
         var _ =
                 adding.apply(
                         row(owner.account())); // so that a refusal leaves nothing in the user's row
@@ -113,6 +105,10 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
         boolean wasGiven = row(owner).delegates.stream().anyMatch(it -> it.matches(named));
         removeIf(owner, it -> it.matches(named));
         return wasGiven;
+    }
+
+    private List<Delegate> with(List<Delegate> earlier, Delegate added) {
+        return plus(earlier.stream().flatMap(it -> beside(added, it).stream()).toList(), added);
     }
 
     /** A former holder of the added name keeps their right, under the name that they have now. */

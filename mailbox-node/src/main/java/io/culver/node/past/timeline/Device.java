@@ -48,11 +48,12 @@ record Device(Optional<AccountId> guest, Origin origin) {
         if (!(other instanceof Device that) || !guest.equals(that.guest)) {
             return false;
         }
-        return origin instanceof Origin.Login one && that.origin instanceof Origin.Login two
-                ? one.credential().equals(two.credential())
-                        && one.client().program().equals(two.client().program())
-                        && one.client().address().equals(two.client().address())
-                : origin.equals(that.origin);
+        if (origin instanceof Origin.Login one && that.origin instanceof Origin.Login two) {
+            return one.credential().equals(two.credential())
+                    && one.client().program().equals(two.client().program())
+                    && one.client().address().equals(two.client().address());
+        }
+        return origin.equals(that.origin);
     }
 
     @Override
