@@ -62,5 +62,8 @@ public enum ProofGroup {
     /** Large messages, and many accounts. */
     LARGE,
     /** Proxies, MTAs, webmail and the machine around Culver. */
-    NEIGHBOURS
+    NEIGHBOURS,
+
+    /** Legal holds in simulations, on Cassandra, and with large exports. */
+    HOLDS
 }
