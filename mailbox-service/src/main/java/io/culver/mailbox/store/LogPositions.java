@@ -129,4 +129,10 @@ public interface LogPositions {
      * serve as one.
      */
     default void markAsSite() {}
+
+    /**
+     * Makes versions before 0.5 refuse the store for good, as they would delete what a legal hold
+     * keeps. Can be repeated.
+     */
+    default void markHolds() {}
 }

@@ -244,12 +244,12 @@ class EmbeddedDurabilityTest {
     @Test
     void refusesANewerFormat() throws IOException {
         open().close();
-        Files.writeString(directory.resolve("FORMAT"), "culver-store 10\n");
+        Files.writeString(directory.resolve("FORMAT"), "culver-store 18\n");
         var refusal = assertThrows(UnusableStoreException.class, this::open);
         assertEquals(
                 "data directory "
                         + directory
-                        + " was written by a newer Culver (format 10, this one reads 9): run that"
+                        + " was written by a newer Culver (format 18, this one reads 17): run that"
                         + " version; if there was none, "
                         + directory.resolve("FORMAT")
                         + " is damaged",

@@ -68,6 +68,11 @@ final class SchemaMigrator {
     /** Recorded while some metas may be slim. Version 0.4 then refuses to start. */
     static final int HAS_SLIM_METAS = 6;
 
+    /**
+     * Recorded once an account has been under legal hold. The two rows before it then stay, too.
+     */
+    static final int HAS_HOLDS = 7;
+
     private static final int FIRST_ADDITION = 1_001;
 
     /**
@@ -132,7 +137,7 @@ final class SchemaMigrator {
                     "A backup is being restored into Cassandra keyspace %s: wait for culver restore, or run it again"
                             .formatted(config.keyspace()));
         }
-        if (versions.find(HAS_SLIM_METAS + 1).isPresent()) {
+        if (versions.find(HAS_HOLDS + 1).isPresent()) {
             throw new UnusableStoreException(
                     "Cassandra keyspace %s was upgraded by a newer version of Culver: run that version"
                             .formatted(config.keyspace()));
@@ -153,7 +158,7 @@ final class SchemaMigrator {
 
     /** Whether this version of Culver knows a recorded version. */
     static boolean isKnown(int version) {
-        return (version >= 1 && version <= HAS_SLIM_METAS)
+        return (version >= 1 && version <= HAS_HOLDS)
                 || (version >= FIRST_ADDITION && version < FIRST_ADDITION + ADDITIONS.size())
                 || version == JOINS_SMALL_MESSAGES
                 || version == RESTORING;

@@ -41,6 +41,17 @@ public final class VersionMark implements NeedsBucket {
         return new VersionMark(client, SchemaMigrator.IS_SITE);
     }
 
+    /** Versions 0.3 and 0.4 would sweep, and each of them looks for one row only. */
+    public static void markHolds(CqlClient client) {
+        ofHolds(client).set(true);
+        ofSlimMetas(client).set(true);
+        ofSite(client).set(true);
+    }
+
+    private static VersionMark ofHolds(CqlClient client) {
+        return new VersionMark(client, SchemaMigrator.HAS_HOLDS);
+    }
+
     @Override
     public boolean isSet() {
         return client.row(SimpleStatement.newInstance(SELECT, version).setIdempotent(true))
@@ -49,6 +60,9 @@ public final class VersionMark implements NeedsBucket {
 
     @Override
     public void set(boolean isNeeded) {
+        if (!isNeeded && version == SchemaMigrator.HAS_SLIM_METAS && ofHolds(client).isSet()) {
+            return;
+        }
         SimpleStatement change =
                 isNeeded
                         ? SimpleStatement.newInstance(INSERT, version, new UUID(0, 0))

@@ -33,6 +33,11 @@ final class DataDirectory {
     /** Added to any of these once the store has a standby, or is one. */
     private static final int AS_SITE = 4;
 
+    /** Added to any of these once an account has been under legal hold. */
+    private static final int WITH_HOLDS = 8;
+
+    private static final int HIGHEST = FORMAT + WITH_BUCKET + AS_SITE + WITH_HOLDS;
+
     private static final String PREFIX = "culver-store ";
 
     /** The last format whose file was not synced, so that a power cut could leave it empty. */
@@ -69,13 +74,30 @@ final class DataDirectory {
     }
 
     static boolean isSite(Path directory) throws IOException {
-        return Files.exists(directory.resolve("FORMAT")) && number(directory) >= EARLIEST + AS_SITE;
+        return has(directory, AS_SITE);
     }
 
     static void markAsSite(Path directory) throws IOException {
-        if (!isSite(directory)) {
+        add(directory, AS_SITE);
+    }
+
+    static boolean hasHolds(Path directory) throws IOException {
+        return has(directory, WITH_HOLDS);
+    }
+
+    static void markHolds(Path directory) throws IOException {
+        add(directory, WITH_HOLDS);
+    }
+
+    private static boolean has(Path directory, int mark) throws IOException {
+        return Files.exists(directory.resolve("FORMAT"))
+                && ((number(directory) - EARLIEST) & mark) != 0;
+    }
+
+    private static void add(Path directory, int mark) throws IOException {
+        if (!has(directory, mark)) {
             PrivateFiles.write(
-                    directory.resolve("FORMAT"), PREFIX + (number(directory) + AS_SITE) + "\n");
+                    directory.resolve("FORMAT"), PREFIX + (number(directory) + mark) + "\n");
         }
     }
 
@@ -90,7 +112,8 @@ final class DataDirectory {
         int format =
                 (isLatest ? FORMAT : EARLIEST)
                         + (needsBucket ? WITH_BUCKET : 0)
-                        + (isSite(directory) ? AS_SITE : 0);
+                        + (isSite(directory) ? AS_SITE : 0)
+                        + (hasHolds(directory) ? WITH_HOLDS : 0);
         PrivateFiles.write(directory.resolve("FORMAT"), PREFIX + format + "\n");
     }
 
@@ -112,11 +135,10 @@ final class DataDirectory {
                 format.matches(PREFIX + "[0-9]{1,9}")
                         ? Integer.parseInt(format.substring(PREFIX.length()))
                         : 0;
-        if (found > FORMAT + WITH_BUCKET + AS_SITE) {
+        if (found > HIGHEST) {
             throw new UnusableStoreException(
                     "data directory %s was written by a newer Culver (format %s, this one reads %s): run that version; if there was none, %s is damaged"
-                            .formatted(
-                                    file.getParent(), found, FORMAT + WITH_BUCKET + AS_SITE, file));
+                            .formatted(file.getParent(), found, HIGHEST, file));
         }
         if (found < EARLIEST) {
             throw new UnusableStoreException(

@@ -49,6 +49,9 @@ public final class EmbeddedBackup implements StoreBackup {
             if (marks.isSite()) {
                 DataDirectory.markAsSite(part);
             }
+            if (marks.hasHolds()) {
+                DataDirectory.markHolds(part);
+            }
             PrivateFiles.write(part.resolve(Recovery.BACKUP), "");
             DurableFiles.rename(part, directory);
         } catch (IOException e) {

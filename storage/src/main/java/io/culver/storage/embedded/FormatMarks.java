@@ -49,4 +49,16 @@ public final class FormatMarks implements NeedsBucket {
             throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be written");
         }
     }
+
+    boolean hasHolds() throws IOException {
+        return DataDirectory.hasHolds(directory);
+    }
+
+    public synchronized void markHolds() {
+        try {
+            DataDirectory.markHolds(directory);
+        } catch (IOException e) {
+            throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be written");
+        }
+    }
 }

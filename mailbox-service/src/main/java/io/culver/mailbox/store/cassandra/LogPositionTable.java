@@ -210,4 +210,9 @@ final class LogPositionTable implements LogPositions {
     public void markAsSite() {
         VersionMark.ofSite(client).set(true);
     }
+
+    @Override
+    public void markHolds() {
+        VersionMark.markHolds(client);
+    }
 }

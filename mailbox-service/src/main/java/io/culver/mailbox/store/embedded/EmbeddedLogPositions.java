@@ -211,4 +211,9 @@ final class EmbeddedLogPositions implements LogPositions {
     public void markAsSite() {
         marks.markAsSite();
     }
+
+    @Override
+    public void markHolds() {
+        marks.markHolds();
+    }
 }
