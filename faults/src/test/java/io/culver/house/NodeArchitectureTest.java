@@ -11,6 +11,7 @@ import static io.culver.house.ProjectClasses.check;
 import io.culver.accounts.AccountService;
 import io.culver.mailbox.MailParts;
 import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.Store;
 import io.culver.node.MailboxNode;
@@ -156,6 +157,7 @@ class NodeArchitectureTest {
                         .doNotBelongToAnyOf(
                                 MailboxService.class,
                                 StoreCopy.class,
+                                DeletionGuard.class,
                                 StoreStart.class,
                                 SiteStore.class)
                         .should()

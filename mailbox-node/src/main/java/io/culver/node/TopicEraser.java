@@ -20,8 +20,12 @@ record TopicEraser(List<Topic> topics, DeclaredRows rows) implements AccountDele
     }
 
     @Override
-    public void forget(AccountId account) {
+    public void detach(AccountId account) {
         topics.forEach(it -> it.forget(account));
+    }
+
+    @Override
+    public void forget(AccountId account) {
         rows.erase(account, Erasure.WITH_LOG);
     }
 }

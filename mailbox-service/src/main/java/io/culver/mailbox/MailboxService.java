@@ -20,6 +20,7 @@ import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.AccountRetention;
 import io.culver.mailbox.owner.ContentDeleter;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
@@ -176,6 +177,7 @@ public final class MailboxService implements AutoCloseable {
                         store.accountLog(),
                         store.snapshots(),
                         store.retentions(),
+                        DeletionGuard.of(store),
                         deleter,
                         node.clock(),
                         node.random(),

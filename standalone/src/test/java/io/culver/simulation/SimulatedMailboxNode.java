@@ -16,6 +16,7 @@ import io.culver.mailbox.grpc.MailboxesGrpcService;
 import io.culver.mailbox.grpc.MessagesGrpcService;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
 import io.culver.mailbox.peer.Peers;
@@ -104,6 +105,7 @@ final class SimulatedMailboxNode implements AutoCloseable {
                                 store.accountLog(),
                                 store.snapshots(),
                                 store.retentions(),
+                                DeletionGuard.of(store),
                                 new DeleteContents(store.messages(), store.blobs()),
                                 scheduler.clock(),
                                 scheduler.random(),

@@ -9,6 +9,7 @@ import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
@@ -187,6 +188,7 @@ class TrashAndJunkTest {
                             store.accountLog(),
                             store.snapshots(),
                             store.retentions(),
+                            DeletionGuard.of(store),
                             new DeleteContents(store.messages(), store.blobs()),
                             Clock.offset(Clock.systemUTC(), Duration.ofDays(-31)),
                             new SecureRandom(),

@@ -45,10 +45,13 @@ public final class AccountDeletion {
 
     /** Deletes further data of an account that cannot be restored. Each call can be repeated. */
     public interface Eraser {
-        /** Is called when the mail is gone. */
+        /** Is called when the mail is gone, or when only a legal hold keeps it. */
         void erase(DirectoryEntry account);
 
-        /** Is called when the log is gone, too. */
+        /** Is called when the log is gone, too, or when only a legal hold keeps it. */
+        default void detach(AccountId account) {}
+
+        /** Is called last, and only when the log is gone. */
         void forget(AccountId account);
     }
 
@@ -88,13 +91,14 @@ public final class AccountDeletion {
      */
     public void deleteNow(LoginName login) {
         DirectoryEntry entry = delete(login, mail.removedSoon(names.entry(login).account()));
-        mail.deleteContents(entry.account());
+        if (mail.deleteContents(entry.account())) {
+            store.logins().delete(entry.account());
+        }
         erase(entry);
     }
 
     private void erase(DirectoryEntry entry) {
         store.credentials().deleteAll(entry.account());
-        store.logins().delete(entry.account());
         erasers.forEach(it -> it.erase(entry));
     }
 
@@ -185,7 +189,8 @@ public final class AccountDeletion {
 
     /** Whether the account can still be undeleted. */
     public boolean isRestorable(Deletion deletion) {
-        return mail.isWithinRetention(deletion.entry().account(), deletion.time());
+        return !deletion.isErased()
+                && mail.isWithinRetention(deletion.entry().account(), deletion.time());
     }
 
     /**
@@ -194,10 +199,26 @@ public final class AccountDeletion {
      */
     public void forget(DirectoryEntry entry) {
         AccountId account = entry.account();
-        erase(entry);
+        detach(entry);
+        store.logins().delete(account);
         erasers.forEach(it -> it.forget(account));
+        directory.forgetDeletion(account);
+    }
+
+    /**
+     * Instead of {@link #forget} under legal hold: deletes all that others could see, and keeps the
+     * history of logins.
+     */
+    public void hide(DirectoryEntry entry) {
+        detach(entry);
+        directory.putDeletion(Deletion.erased(entry));
+    }
+
+    private void detach(DirectoryEntry entry) {
+        AccountId account = entry.account();
+        erase(entry);
+        erasers.forEach(it -> it.detach(account));
         store.sharing().deleteAll(account);
         groups.removeFromAll(account);
-        directory.forgetDeletion(account);
     }
 }

@@ -42,8 +42,10 @@ public interface MailLifecycle {
     /** Deletes the copy of the account's search index. */
     void deleteIndex(AccountId account);
 
-    /** Deletes the messages of a closed account for good. */
-    void deleteContents(AccountId account);
+    /**
+     * Deletes the messages of a closed account for good. Returns false if a legal hold keeps them.
+     */
+    boolean deleteContents(AccountId account);
 
     /** The time to record for a deletion, so that the account's retention has just ended. */
     Instant removedSoon(AccountId account);

@@ -13,4 +13,16 @@ public record Deletion(DirectoryEntry entry, Instant time) {
     public Deletion {
         time = time.truncatedTo(ChronoUnit.MILLIS);
     }
+
+    /**
+     * The record of an account that is gone for everybody. Only a legal hold may still keep its
+     * data.
+     */
+    public static Deletion erased(DirectoryEntry entry) {
+        return new Deletion(entry, Instant.EPOCH);
+    }
+
+    public boolean isErased() {
+        return time.equals(Instant.EPOCH);
+    }
 }

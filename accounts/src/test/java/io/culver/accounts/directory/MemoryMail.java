@@ -70,7 +70,9 @@ public final class MemoryMail implements MailLifecycle {
     public void deleteIndex(AccountId account) {}
 
     @Override
-    public void deleteContents(AccountId account) {}
+    public boolean deleteContents(AccountId account) {
+        return true;
+    }
 
     @Override
     public Instant removedSoon(AccountId account) {

@@ -42,7 +42,10 @@ public interface Topic {
      */
     default void erase(DirectoryEntry account) {}
 
-    /** The same in the last step of the erasure, when the account's log is gone. */
+    /**
+     * The same in the last step of the erasure, when the account's log is gone. If a legal hold
+     * keeps the log, this is called at the same time, and again after the hold.
+     */
     default void forget(AccountId account) {}
 
     /** Ends streams, so that their clients use another node. */

@@ -8,6 +8,7 @@ import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.CallOrigin;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
@@ -97,6 +98,7 @@ public final class Renewals {
                         store.accountLog(),
                         store.snapshots(),
                         store.retentions(),
+                        DeletionGuard.of(store),
                         new DeleteContents(store.messages(), store.blobs()),
                         clock,
                         random,

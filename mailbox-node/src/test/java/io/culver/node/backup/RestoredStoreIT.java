@@ -15,6 +15,7 @@ import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
@@ -115,6 +116,7 @@ class RestoredStoreIT {
                         store.accountLog(),
                         store.snapshots(),
                         store.retentions(),
+                        DeletionGuard.of(store),
                         new DeleteContents(store.messages(), store.blobs()),
                         Clock.systemUTC(),
                         new Random(),

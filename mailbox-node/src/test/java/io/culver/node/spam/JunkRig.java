@@ -10,6 +10,7 @@ import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
@@ -114,6 +115,7 @@ public final class JunkRig implements AutoCloseable {
                             seen.accountLog(),
                             seen.snapshots(),
                             seen.retentions(),
+                            DeletionGuard.of(seen),
                             new DeleteContents(seen.messages(), seen.blobs()),
                             clock,
                             random,

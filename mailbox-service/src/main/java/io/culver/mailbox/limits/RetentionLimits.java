@@ -19,7 +19,10 @@ public final class RetentionLimits {
     /** Archives that are merged into one: so an entry is rewritten about twice in all. */
     public static final int MERGED_ARCHIVES = 8;
 
-    /** Archives of an account. With more changes, less than the retention period is kept. */
+    /**
+     * Archives of an account. With more changes, less than the retention period is kept, unless it
+     * is under legal hold.
+     */
     public static final int ARCHIVES = 1024;
 
     /** Contents younger than this are never swept, as an APPEND may still be under way. */

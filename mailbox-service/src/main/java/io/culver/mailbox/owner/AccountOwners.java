@@ -103,6 +103,10 @@ public final class AccountOwners implements AutoCloseable {
         return retention;
     }
 
+    public DeletionGuard guard() {
+        return environment.guard();
+    }
+
     /**
      * The account's usage and limits, for lists of many accounts. If the account is not in memory,
      * they are usually those of its latest checkpoint, which may lack recent changes, but costs

@@ -34,7 +34,10 @@ final class AccountRemover {
         this.pause = pause;
     }
 
-    /** Does nothing if the log is not closed, as the account is in use again. */
+    /**
+     * Does nothing if the log is not closed, as the account is in use again. Fails as {@link
+     * DeletionGuard#require}.
+     */
     void remove() {
         Optional<Head> head = environment.log().head(account);
         if (head.isPresent()) {
@@ -42,7 +45,7 @@ final class AccountRemover {
                 return;
             }
             deleteContents(head.get());
-            environment.log().delete(account);
+            environment.guard().deleteLog(environment.log(), account);
         }
         List<ObjectId> objects = environment.snapshots().list(account);
         if (!objects.isEmpty()) {

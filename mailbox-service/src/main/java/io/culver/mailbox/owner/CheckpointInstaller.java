@@ -74,16 +74,22 @@ final class CheckpointInstaller {
         }
     }
 
-    /** The same, but sweeps up to the present, whatever the retention. Returns whether it did. */
+    /**
+     * The same, but sweeps up to the present, whatever the retention. Returns false if it must be
+     * repeated. Under legal hold, it does nothing.
+     */
     boolean installWithoutPast(LoadedAccount now) {
         Head head = timeline.head();
         if (!head.checkpoint().equals(now.head().checkpoint()) || !head.isOpen()) {
             return false;
         }
+        if (environment.guard().keeps(account)) {
+            return true;
+        }
         InstalledCheckpoint before = installedAt(now.head());
         new Sweeper(account, environment, environment.retention(account))
                 .sweepExpunged(head, before.retained().swept(), now.seq());
-        install(now, before, RetentionPlan.of(before, now.seq(), now.seq(), Duration.ZERO));
+        install(now, before, RetentionPlan.of(before, now.seq(), now.seq(), Duration.ZERO, false));
         return !now.seq().isAfter(lastKnown.retained().swept());
     }
 
@@ -125,7 +131,13 @@ final class CheckpointInstaller {
         Retention kept = environment.retention(account);
         Sweeper.Swept swept = new Sweeper(account, environment, kept).sweep(head, before);
         Duration interval = kept.period().dividedBy(RetentionLimits.BASES);
-        RetentionPlan plan = RetentionPlan.of(before, next, swept.upTo(), interval);
+        // After a hold, the sweep takes many checkpoints, and needs the whole past until it is
+        // complete.
+        boolean makesRoom =
+                swept.isComplete()
+                        && before.retained().archives().size() > RetentionLimits.ARCHIVES
+                        && environment.guard().allowsSweeping(account);
+        RetentionPlan plan = RetentionPlan.of(before, next, swept.upTo(), interval, makesRoom);
         return swept.hasLostMail() ? plan : plan.withoutLossSince(before);
     }
 

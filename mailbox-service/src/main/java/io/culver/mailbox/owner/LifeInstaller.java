@@ -53,7 +53,11 @@ record LifeInstaller(
                 new ArchiveWriter(account, environment, objects)
                         .archive(
                                 RetentionPlan.of(
-                                        before, next.seq(), before.retained().swept(), interval),
+                                        before,
+                                        next.seq(),
+                                        before.retained().swept(),
+                                        interval,
+                                        false),
                                 head,
                                 head.seq());
         var deletions = new ObjectDeletions(environment, before, true, past.freed());

@@ -127,7 +127,8 @@ public final class LogFollower {
 
     private void requireRoomForArchives(Head head) {
         if (checkpointer.installedAt(head).retained().archives().size()
-                >= RetentionLimits.ARCHIVES - SPARE_ARCHIVES) {
+                        >= RetentionLimits.ARCHIVES - SPARE_ARCHIVES
+                && !environment.guard().keeps(account)) {
             throw new MailException(
                     MailError.LIMIT, "It has more changes than its history can hold");
         }

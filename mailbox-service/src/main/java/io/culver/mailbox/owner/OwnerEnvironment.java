@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 /**
  * What all owners share: ports, clock, random numbers, threads and settings.
  *
- * @param contents deletes contents that are no longer needed
+ * @param contents deletes contents that are no longer needed, if the guard allows it
  * @param random for ids and pauses; must be thread-safe
  * @param executor runs each task on a thread of its own, preferably a virtual one
  * @param standardRetention how long the past of accounts without a setting of their own is kept
@@ -27,6 +27,7 @@ public record OwnerEnvironment(
         AccountLog log,
         SnapshotStore snapshots,
         RetentionSettings retentions,
+        DeletionGuard guard,
         ContentDeleter contents,
         Clock clock,
         RandomGenerator random,
@@ -43,6 +44,7 @@ public record OwnerEnvironment(
             AccountLog log,
             SnapshotStore snapshots,
             RetentionSettings retentions,
+            DeletionGuard guard,
             ContentDeleter contents,
             Clock clock,
             RandomGenerator random,
@@ -56,7 +58,8 @@ public record OwnerEnvironment(
                 log,
                 snapshots,
                 retentions,
-                contents,
+                guard,
+                guard.deleter(contents),
                 clock,
                 random,
                 pause,
@@ -75,6 +78,7 @@ public record OwnerEnvironment(
                 log,
                 snapshots,
                 retentions,
+                guard,
                 contents,
                 clock,
                 random,
@@ -94,6 +98,7 @@ public record OwnerEnvironment(
                 log,
                 snapshots,
                 retentions,
+                guard,
                 contents,
                 clock,
                 random,
@@ -112,6 +117,7 @@ public record OwnerEnvironment(
                 other,
                 snapshots,
                 retentions,
+                guard,
                 contents,
                 clock,
                 random,
@@ -130,6 +136,7 @@ public record OwnerEnvironment(
                 log,
                 other,
                 retentions,
+                guard,
                 contents,
                 clock,
                 random,

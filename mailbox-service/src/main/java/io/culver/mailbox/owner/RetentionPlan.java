@@ -47,16 +47,21 @@ record RetentionPlan(
      * @param next sequence number of the new checkpoint
      * @param swept the past up to this change need not be kept
      * @param interval the shortest time between two bases
+     * @param makesRoom whether a past with too many archives is shortened
      */
     static RetentionPlan of(
-            InstalledCheckpoint before, ModSeq next, ModSeq swept, Duration interval) {
+            InstalledCheckpoint before,
+            ModSeq next,
+            ModSeq swept,
+            Duration interval,
+            boolean makesRoom) {
         if (!next.isAfter(swept)) {
             return nothing(before, swept);
         }
         List<BaseCheckpoint> bases = new ArrayList<>(before.retained().bases());
         asPast(before).filter(it -> isDue(it, bases, interval)).ifPresent(bases::add);
         List<Archive> archives = before.retained().archives();
-        int first = firstKept(bases, archives, swept);
+        int first = firstKept(bases, makesRoom ? archives : List.of(), swept);
         if (first < 0) {
             return new RetentionPlan(bases, archives, swept, List.of());
         }

@@ -53,8 +53,13 @@ final class Sweeper {
      *
      * @param upTo the change up to which the past need not be kept any more
      * @param hasLostMail whether messages were deleted, also by an earlier attempt
+     * @param isComplete whether all is deleted that is past the retention
      */
-    record Swept(ModSeq upTo, boolean hasLostMail) {}
+    record Swept(ModSeq upTo, boolean hasLostMail, boolean isComplete) {
+        static Swept postponed(ModSeq before) {
+            return new Swept(before, false, false);
+        }
+    }
 
     /**
      * Sweeps up to the last change that is old enough, as far as its time is known from the
@@ -68,9 +73,12 @@ final class Sweeper {
         ModSeq swept = stored.retained().swept();
         try {
             ModSeq end = end(head, stored);
-            return end.isAfter(swept)
+            if (!end.isAfter(swept)) {
+                return new Swept(end, false, true);
+            }
+            return environment.guard().allowsSweeping(account)
                     ? environment.metrics().timeSweep(() -> sweep(head, swept, end))
-                    : new Swept(end, false);
+                    : Swept.postponed(swept);
         } catch (RuntimeException failure) {
             if (failure instanceof MailException it && it.error() == MailError.CORRUPTION) {
                 throw failure; // a checkpoint must not drop what is needed for the repair
@@ -80,7 +88,7 @@ final class Sweeper {
                     .setCause(failure)
                     .log("Sweeping failed; the next checkpoint retries it");
             environment.metrics().sweepFailed();
-            return new Swept(swept, false);
+            return Swept.postponed(swept);
         }
     }
 
@@ -111,7 +119,8 @@ final class Sweeper {
      * an account that only gets mail may have none for months.
      */
     boolean isDue(Head head, InstalledCheckpoint stored) {
-        return end(head, stored).isAfter(stored.retained().swept())
+        boolean hasExpired = end(head, stored).isAfter(stored.retained().swept());
+        return (hasExpired && environment.guard().allowsSweeping(account))
                 || hasOldTail(head, stored)
                 || hasExpiredObjects(stored.superseded());
     }
@@ -132,7 +141,7 @@ final class Sweeper {
     private Swept sweep(Head head, ModSeq swept, ModSeq end) {
         SweptContents gone = gone(head, swept, end);
         boolean hasMail = gone.emails.getLongCardinality() > gone.unused.getLongCardinality();
-        return delete(gone) ? new Swept(end, hasMail) : new Swept(swept, false);
+        return delete(gone) ? new Swept(end, hasMail, true) : Swept.postponed(swept);
     }
 
     private ModSeq end(Head head, InstalledCheckpoint stored) {

@@ -232,6 +232,7 @@ public final class WholeState {
      */
     public Stored replace(Stored before, AccountState state, Head.Status status) {
         environment.largest().require(account, state.messageCount());
+        environment.guard().require(account); // the past is dropped
         // Moves and retried calls need one entry. This one changes nothing.
         var entry =
                 new Entry(

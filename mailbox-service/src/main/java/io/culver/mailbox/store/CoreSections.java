@@ -28,7 +28,28 @@ public final class CoreSections {
                     Bound.readByName("N / 4,096 at most"),
                     Fate.ofAccount(SHIPPED, STAYS, Erasure.WITH_MAIL));
 
-    public static final List<Section> ALL = List.of(STORE, MOVED);
+    /** Nothing of an account is deleted while it has this row, whatever the row says. */
+    public static final Section HOLD =
+            new Section(
+                    "hold-XYZ",
+                    Section.ACCOUNT_ID,
+                    "its legal holds",
+                    new Bound("N / 4,096 at most", "the holds that have ended"),
+                    Fate.ofAccount(
+                            SHIPPED,
+                            Fate.Pack.REBUILT,
+                            Erasure.byTopic("when its last hold has ended")));
+
+    /** Has the same effect as {@link #HOLD}, and the primary cannot delete it. */
+    public static final Section LINGERING_HOLD =
+            new Section(
+                    "lingering-hold-XYZ",
+                    Section.ACCOUNT_ID,
+                    "how long a standby still obeys a released hold",
+                    new Bound("N / 4,096 at most", "the holds that have ended"),
+                    Fate.ofAccount(LOCAL, STAYS, Erasure.byTopic("when its last hold has ended")));
+
+    public static final List<Section> ALL = List.of(STORE, MOVED, HOLD, LINGERING_HOLD);
 
     private CoreSections() {}
 }

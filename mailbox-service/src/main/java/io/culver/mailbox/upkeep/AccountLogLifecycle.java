@@ -147,8 +147,16 @@ public final class AccountLogLifecycle implements MailLifecycle {
     }
 
     @Override
-    public void deleteContents(AccountId account) {
-        owners.retention().removeContents(account);
+    public boolean deleteContents(AccountId account) {
+        try {
+            owners.retention().removeContents(account);
+            return true;
+        } catch (MailException failure) {
+            if (failure.error() == MailError.CANNOT && owners.guard().keeps(account)) {
+                return false;
+            }
+            throw failure;
+        }
     }
 
     @Override

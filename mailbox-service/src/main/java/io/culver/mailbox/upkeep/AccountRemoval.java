@@ -47,26 +47,41 @@ public final class AccountRemoval {
 
     /** Whether the retention of the account has ended. */
     boolean isDue(Deletion deletion) {
-        return owners.retention().isBeyond(deletion.entry().account(), deletion.time());
+        return !owners.guard().isPaused()
+                && owners.retention().isBeyond(deletion.entry().account(), deletion.time());
     }
 
     /**
      * Deletes everything, unless a search node may still be writing a copy of the index. Then the
-     * next round tries again.
+     * next round tries again. Under legal hold, it only hides the account.
      *
      * @param pause called between steps; may end the removal by throwing
      */
     public void remove(Deletion deletion, Runnable pause) {
         AccountId account = deletion.entry().account();
+        boolean isKept = owners.guard().keeps(account);
+        if (isKept && deletion.isErased()) {
+            return;
+        }
         copies.drop(account, Optional.empty());
-        if (copies.find(account).version().isEmpty()) {
+        if (copies.find(account).version().isPresent()) {
+            return;
+        }
+        if (isKept) {
+            deletePositions(account);
+            accounts.hide(deletion.entry());
+        } else {
             owners.retention().remove(account, pause);
             uidls.deleteAll(account);
             retentions.delete(account);
             expiries.delete(account);
-            positions.find(account).ifPresent(it -> positions.delete(account, it));
+            deletePositions(account);
             accounts.forget(deletion.entry());
             log.atInfo().addKeyValue("account", account).log("Data of a deleted account removed");
         }
+    }
+
+    private void deletePositions(AccountId account) {
+        positions.find(account).ifPresent(it -> positions.delete(account, it));
     }
 }

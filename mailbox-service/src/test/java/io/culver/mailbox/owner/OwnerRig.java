@@ -147,6 +147,7 @@ public final class OwnerRig {
                 log,
                 snapshots,
                 store.retentions(),
+                DeletionGuard.of(store),
                 new DeleteContents(store.messages(), store.blobs()),
                 clock,
                 random,

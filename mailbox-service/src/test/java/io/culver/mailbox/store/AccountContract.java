@@ -7,6 +7,7 @@ import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
@@ -75,6 +76,7 @@ public abstract class AccountContract {
                         store().accountLog(),
                         store().snapshots(),
                         store().retentions(),
+                        DeletionGuard.of(store()),
                         new DeleteContents(store().messages(), store().blobs()),
                         clock(),
                         random,

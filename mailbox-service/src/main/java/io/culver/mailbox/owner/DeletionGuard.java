@@ -1,0 +1,91 @@
+package io.culver.mailbox.owner;
+
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.CoreSections;
+import io.culver.mailbox.store.Store;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.storage.catalogue.Section;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides whether mail or history of an account may be deleted: not while it is under legal hold.
+ * Thread-safe. ADR 0097
+ *
+ * <p>It asks only whether a row exists, and remembers no answer. So neither a damaged row nor a
+ * wrong clock ends a hold. Callers ask when they have something to delete, and never on the way of
+ * a command or a delivery.
+ */
+public final class DeletionGuard {
+    private final Registry registry;
+    private volatile BooleanSupplier isPaused = () -> false;
+
+    public DeletionGuard(Registry registry) {
+        this.registry = registry;
+    }
+
+    public static DeletionGuard of(Store store) {
+        return new DeletionGuard(store.accounts().registry());
+    }
+
+    /** Whether the account is under hold. Fails with {@code UNAVAILABLE} if that cannot be read. */
+    public boolean keeps(AccountId account) {
+        // In this order, as a standby writes the second row before it deletes the first.
+        return hasRow(CoreSections.HOLD, account) || hasRow(CoreSections.LINGERING_HOLD, account);
+    }
+
+    private boolean hasRow(Section section, AccountId account) {
+        try {
+            return registry.find(section.of(account).text(), account.toString()).isPresent();
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            // The caller would take the account's log for damaged, and stop serving it.
+            throw new MailException(
+                    MailError.UNAVAILABLE, "Nothing is deleted, as the registry is damaged");
+        }
+    }
+
+    /**
+     * Fails with {@code CANNOT} under hold. The words name no reason, as the caller may not know of
+     * holds.
+     */
+    public void require(AccountId account) {
+        if (keeps(account)) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "The account's data cannot be replaced or removed now: ask the operator");
+        }
+    }
+
+    /**
+     * Stops sweeping in all accounts while the store may lack holds. What a command orders is still
+     * deleted.
+     */
+    public void pauseWhile(BooleanSupplier condition) {
+        isPaused = condition;
+    }
+
+    public boolean isPaused() {
+        return isPaused.getAsBoolean();
+    }
+
+    /** Whether what is past the account's retention may be deleted. */
+    public boolean allowsSweeping(AccountId account) {
+        return !isPaused() && !keeps(account);
+    }
+
+    /** A deleter that calls {@link #require} before each batch. */
+    public ContentDeleter deleter(ContentDeleter unguarded) {
+        return new GuardedDeleter(unguarded, this);
+    }
+
+    /** Fails as {@link #require}. */
+    public void deleteLog(AccountLog log, AccountId account) {
+        require(account);
+        log.delete(account);
+    }
+}
