@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -247,21 +248,32 @@ public final class AccountOwner {
 
     /**
      * Passes all entries after {@code since} to the visitor, and maybe earlier ones, until the
-     * visitor stops.
+     * visitor stops. Shows nothing from before the retention, even if it is still stored.
      *
-     * @param since absent: from the beginning of the retained past
+     * @param since absent: from the beginning of the retention
      * @return the state before the entry at which the visitor stopped, or the current state if it
      *     did not stop
      * @throws MailException {@code CANNOT} if the time is in the future or before the retained
      *     past; {@code UNAVAILABLE} if the past was trimmed meanwhile; {@code CORRUPTION}
      */
     public AccountState replay(Optional<Instant> since, PastVisitor visitor) {
-        since.ifPresent(kept()::require);
+        KeptPast kept = kept();
+        since.ifPresent(kept::require);
+        return read(past -> past.replayAfter(kept.since(), since, visitor));
+    }
+
+    /**
+     * As {@link #replay}, but all entries that are not swept. They reveal a legal hold, so they are
+     * not for users or administrators.
+     */
+    public AccountState replayAll(PastVisitor visitor) {
+        return read(past -> past.replay(Optional.empty(), visitor));
+    }
+
+    private AccountState read(Function<PastReader, AccountState> replay) {
         Head head = timeline.head();
-        return damaged.watch(
-                account,
-                head,
-                () -> new PastReader(account, environment, head).replay(since, visitor));
+        var past = new PastReader(account, environment, head);
+        return damaged.watch(account, head, () -> replay.apply(past));
     }
 
     public KeptPast kept() {

@@ -95,11 +95,23 @@ final class PastReader {
      *     it did not stop
      */
     AccountState replay(Optional<Instant> since, PastVisitor visitor) {
+        return replayAfter(Instant.MIN, since, visitor);
+    }
+
+    /**
+     * As {@link #replay}, but hides the entries up to {@code begin} as if they were swept, and
+     * reads no more of them than it must.
+     */
+    AccountState replayAfter(Instant begin, Optional<Instant> since, PastVisitor visitor) {
         InstalledCheckpoint now = installed();
-        Optional<Checkpoint> base = since.isPresent() ? base(now, since.get()) : oldest(now);
+        Optional<Checkpoint> base =
+                since.isPresent()
+                        ? base(now, since.get())
+                        : newest(now, begin).or(() -> oldest(now));
         CheckpointReader.Read from =
                 base.map(checkpoints::read).orElse(CheckpointReader.Read.NOTHING);
-        Replay done = run(now, new Replay(from, now.retained().swept(), since, visitor));
+        var shown = new ShownEntries(begin, visitor);
+        Replay done = run(now, new Replay(from, now.retained().swept(), since, shown));
         return done.skimmed.settle(done.state);
     }
 
@@ -208,6 +220,14 @@ final class PastReader {
      * account's first entry.
      */
     private Optional<Checkpoint> base(InstalledCheckpoint now, Instant since) {
+        Optional<Checkpoint> base = newest(now, since);
+        if (base.isEmpty() && first(now).value() > 1) {
+            throw tooLongAgo();
+        }
+        return base;
+    }
+
+    private static Optional<Checkpoint> newest(InstalledCheckpoint now, Instant since) {
         Optional<Checkpoint> current =
                 now.checkpoint()
                         .filter(it -> now.time().filter(time -> !time.isAfter(since)).isPresent());
@@ -219,9 +239,7 @@ final class PastReader {
                 return Optional.of(new Checkpoint(it.seq(), it.root()));
             }
         }
-        if (first(now).value() > 1) {
-            throw tooLongAgo();
-        }
+
         return Optional.empty();
     }
 

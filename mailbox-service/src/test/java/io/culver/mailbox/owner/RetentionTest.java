@@ -203,4 +203,21 @@ class RetentionTest {
         clock.advance(RetentionLimits.SWEEP_DELAY);
         assertTrue(rig.node().retention().isBeyond(OwnerRig.ACCOUNT, deletion));
     }
+
+    @Test
+    void showsNothingFromBeforeTheRetentionThatIsStillStored() {
+        begin();
+        deleteA();
+        days(5);
+        set(Duration.ofDays(3));
+        Instant begin = rig.owner().kept().since();
+
+        List<Instant> all = new ArrayList<>();
+        List<Instant> shown = new ArrayList<>();
+        rig.owner().replayAll((_, _, entry) -> all.add(entry.time()));
+        rig.owner().replay(Optional.empty(), (_, _, entry) -> shown.add(entry.time()));
+
+        assertTrue(all.getFirst().isBefore(begin));
+        assertEquals(all.stream().filter(begin::isBefore).toList(), shown);
+    }
 }

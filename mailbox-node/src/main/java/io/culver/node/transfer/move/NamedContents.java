@@ -6,7 +6,6 @@ import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.PastVisitor;
 import io.culver.model.ModSeq;
-import java.util.Optional;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -25,7 +24,7 @@ record NamedContents(Roaring64Bitmap emails, ModSeq upTo) {
             }
         }
         var past = new Past(since);
-        AccountState now = owner.replay(Optional.empty(), past);
+        AccountState now = owner.replayAll(past);
         if (since.equals(ModSeq.ZERO)) {
             past.emails.or(NewContents.of(now));
         }
