@@ -1,6 +1,7 @@
 package io.culver.node.objects.move;
 
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.limits.ObjectLimits;
@@ -109,27 +110,40 @@ public final class MoveRounds {
 
     private void move(Pass pass) {
         var tally = new Tally(environment.meters());
-        try (var workers =
-                new Workers(
-                        ObjectLimits.PARCELS_AT_ONCE, it -> visit(it, tally, pass), this::failed)) {
-            Consumer<DirectoryEntry> begin =
-                    entry -> {
-                        pass.giveWay();
-                        environment.watch().requireSound();
-                        workers.begin(entry.account());
-                    };
-            if (DirectorySlice.ALL.stream().allMatch(pass.share().slices())) {
+        boolean hasAllSlices = DirectorySlice.ALL.stream().allMatch(pass.share().slices());
+        try (Workers workers = workers(it -> mover.visitIfDue(it, tally), pass)) {
+            Consumer<DirectoryEntry> begin = it -> begin(workers, it, pass);
+            if (hasAllSlices) {
                 directory.forEach(begin);
             } else {
                 pass.forEachOwn(DirectorySlice.ALL, it -> directory.forEach(it, begin));
             }
         }
+        try (Workers workers = workers(it -> mover.visitDeletedIfDue(it, tally), pass)) {
+            Consumer<Deletion> begin = it -> begin(workers, it.entry(), pass);
+            if (hasAllSlices) {
+                directory.forEachDeletion(begin);
+            } else {
+                pass.forEachOwn(DirectorySlice.ALL, it -> directory.forEachDeletion(it, begin));
+            }
+        }
+    }
+
+    private Workers workers(Consumer<AccountId> visitor, Pass pass) {
+        return new Workers(
+                ObjectLimits.PARCELS_AT_ONCE, it -> visit(it, visitor, pass), this::failed);
+    }
+
+    private void begin(Workers workers, DirectoryEntry entry, Pass pass) {
+        pass.giveWay();
+        environment.watch().requireSound();
+        workers.begin(entry.account());
     }
 
     /** A bucket that has failed gets time, instead of the next account's parcels. */
-    private void visit(AccountId account, Tally tally, Pass pass) {
+    private void visit(AccountId account, Consumer<AccountId> visitor, Pass pass) {
         try {
-            mover.visitIfDue(account, tally);
+            visitor.accept(account);
         } catch (BucketException e) {
             environment.watch().failed(e);
             pass.pause(atMostRound(ObjectLimits.CHECK_INTERVAL));

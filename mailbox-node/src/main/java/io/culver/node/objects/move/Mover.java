@@ -4,6 +4,7 @@ import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.objects.access.ObjectEnvironment;
@@ -66,9 +67,27 @@ public final class Mover {
      */
     public void visitIfDue(AccountId account, Tally tally) {
         Schedule schedule = environment.records().schedule(account);
+        if (isDue(schedule)) {
+            visit(account, schedule, Optional.empty(), tally, false);
+        }
+    }
+
+    private boolean isDue(Schedule schedule) {
         Instant now = environment.now();
-        if (!schedule.due().isAfter(now) || schedule.due().isAfter(now.plus(interval()))) {
-            visit(account, schedule, Optional.empty(), tally);
+        return !schedule.due().isAfter(now) || schedule.due().isAfter(now.plus(interval()));
+    }
+
+    /**
+     * Keeps the parcels of a deleted account readable, as a legal hold can keep it for years: seals
+     * its key anew, and replaces lost or missing copies. Moves no mail, and deletes no rows.
+     */
+    public void visitDeletedIfDue(AccountId account, Tally tally) {
+        if (environment.keys().find(account).isEmpty()) {
+            return;
+        }
+        Schedule schedule = environment.records().schedule(account);
+        if (isDue(schedule)) {
+            visit(account, schedule, Optional.empty(), tally, true);
         }
     }
 
@@ -78,7 +97,7 @@ public final class Mover {
      * @param begun when the command began; later mail does not count
      */
     public void visitNow(AccountId account, Instant begun, Tally tally) {
-        visit(account, environment.records().schedule(account), Optional.of(begun), tally);
+        visit(account, environment.records().schedule(account), Optional.of(begun), tally, false);
     }
 
     /** Whether no return has stopped moving. */
@@ -95,13 +114,21 @@ public final class Mover {
         return Collections.min(List.of(environment.times().after(), ObjectLimits.VISIT));
     }
 
-    private void visit(AccountId account, Schedule schedule, Optional<Instant> begun, Tally tally) {
+    private void visit(
+            AccountId account,
+            Schedule schedule,
+            Optional<Instant> begun,
+            Tally tally,
+            boolean isDeleted) {
         environment.watch().requireSound();
         if (!isMoving()) {
             throw new MailException(MailError.CANNOT, "'culver objects return' has stopped moving");
         }
         Instant now = environment.now();
-        ContentAges contentAges = ports.contentAges(account);
+        ContentAges contentAges =
+                isDeleted
+                        ? new ContentAges(new EmailId(1), Lives.FIRST)
+                        : ports.contentAges(account);
         var visit = new Visit(account, contentAges, tally, now.plus(interval()));
         var toMove =
                 new MessagesToMove(
@@ -113,7 +140,7 @@ public final class Mover {
         boolean isAudit =
                 !schedule.audited()
                         .isAfter(begun.orElseGet(() -> now.minus(environment.times().audit())));
-        var partitions = new Partitions(visit, toMove, isAudit);
+        var partitions = new Partitions(visit, toMove, isAudit, !isDeleted);
         environment.keys().reseal(account);
         partitions.visitAll();
         environment
@@ -130,6 +157,7 @@ public final class Mover {
         private final AccountId account;
         private final MessagesToMove toMove;
         private final boolean isAudit;
+        private final boolean deletesRows;
 
         /** For each bucket, the sizes of the account's objects; listed at first use. */
         private final List<Map<String, Long>> listed = new ArrayList<>();
@@ -137,11 +165,12 @@ public final class Mover {
         /** Of a partition; the others are visited all the same. */
         private Optional<RuntimeException> failure = Optional.empty();
 
-        Partitions(Visit visit, MessagesToMove toMove, boolean isAudit) {
+        Partitions(Visit visit, MessagesToMove toMove, boolean isAudit, boolean deletesRows) {
             this.visit = visit;
             this.account = visit.account();
             this.toMove = toMove;
             this.isAudit = isAudit;
+            this.deletesRows = deletesRows;
         }
 
         void visitAll() {
@@ -219,7 +248,9 @@ public final class Mover {
                             label,
                             this::hasSettled,
                             it -> pace.withParcel(() -> check.install(visit, partition, it)));
-            label.installed().forEach(it -> deletion.run(visit, partition, it));
+            if (deletesRows) {
+                label.installed().forEach(it -> deletion.run(visit, partition, it));
+            }
             if (label.parcels().stream().anyMatch(it -> it.stage() == Stage.PLANNED)) {
                 visit.waitsUntil(environment.now().plus(POLL));
             }

@@ -100,7 +100,17 @@ final class RowDeletion {
      * is set, no such node starts, so one that is away holds nothing up.
      */
     private boolean maySlim(SlimMetas metas) {
-        return (ports.seesAllNodes() || metas.mark().isSet()) && ports.maySlim();
+        return (ports.seesAllNodes() || hasSlimmed(metas)) && ports.maySlim();
+    }
+
+    /** A legal hold sets the mark, too, and does not wait for nodes that hang. */
+    private boolean hasSlimmed(SlimMetas metas) {
+        return metas.mark().isSet()
+                && environment
+                        .records()
+                        .installation()
+                        .filter(Installation::hasSlimMetas)
+                        .isPresent();
     }
 
     private static void set(NeedsBucket mark) {
