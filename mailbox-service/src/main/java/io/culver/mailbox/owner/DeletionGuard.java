@@ -79,8 +79,8 @@ public final class DeletionGuard {
     }
 
     /** A deleter that calls {@link #require} before each batch. */
-    public ContentDeleter deleter(ContentDeleter unguarded) {
-        return new GuardedDeleter(unguarded, this);
+    public ContentDeleter deleter(ContentDeleter any) {
+        return any instanceof GuardedDeleter ? any : new GuardedDeleter(any, this);
     }
 
     /** Fails as {@link #require}. */

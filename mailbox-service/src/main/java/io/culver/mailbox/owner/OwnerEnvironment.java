@@ -39,6 +39,10 @@ public record OwnerEnvironment(
         Function<AccountId, QuotaLimits> standardQuotas,
         LargestAccount largest,
         LogReceiver receiver) {
+    public OwnerEnvironment {
+        contents = guard.deleter(contents);
+    }
+
     /** With accounts as large as the heap of this process allows. */
     public OwnerEnvironment(
             AccountLog log,
@@ -59,7 +63,7 @@ public record OwnerEnvironment(
                 snapshots,
                 retentions,
                 guard,
-                guard.deleter(contents),
+                contents,
                 clock,
                 random,
                 pause,
