@@ -76,7 +76,7 @@ final class CheckpointInstaller {
 
     /**
      * The same, but sweeps up to the present, whatever the retention. Returns false if it must be
-     * repeated. Under legal hold, it does nothing.
+     * repeated. Under legal hold, it writes an ordinary checkpoint.
      */
     boolean installWithoutPast(LoadedAccount now) {
         Head head = timeline.head();
@@ -84,6 +84,7 @@ final class CheckpointInstaller {
             return false;
         }
         if (environment.guard().keeps(account)) {
+            install(now);
             return true;
         }
         InstalledCheckpoint before = installedAt(now.head());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.directory.AccountDeletion;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.store.DirectoryEntry;
@@ -274,5 +275,60 @@ class AccountRemovalTest {
         assertEquals(1, made.size());
         made.forEach(it -> assertEquals(Optional.empty(), rig.log().head(it)));
         assertEquals(Optional.of(first), rig.store().accounts().directory().find(LOGIN));
+    }
+
+    @Test
+    void onlyHidesAnAccountUnderLegalHold() {
+        fill();
+        int before = contents();
+        rig.hold();
+        new AccountDeletion(rig.store().accounts(), rig.mail(rig.node()), (_, _) -> {}, clock)
+                .deleteNow(LOGIN);
+        clock.advance(Duration.ofDays(400));
+        round();
+        round();
+
+        assertEquals(before, contents());
+        assertEquals(List.of(), rig.store().accounts().credentials().list(OwnerRig.ACCOUNT));
+        assertTrue(
+                rig.store()
+                        .accounts()
+                        .directory()
+                        .findDeletion(OwnerRig.ACCOUNT)
+                        .orElseThrow()
+                        .isErased());
+        rig.release();
+        round();
+        assertNothingLeft();
+    }
+
+    @Test
+    void aLegalHoldStopsARemovalThatIsUnderWay() {
+        fill();
+        AccountOwner owner = rig.owner();
+        for (int i = 0; i < 2 * RetentionLimits.SWEPT_AT_ONCE; i++) {
+            var _ = owner.newEmailIds(1);
+        }
+        int before = contents();
+        delete();
+
+        var refusal =
+                assertThrows(
+                        MailException.class,
+                        () -> rig.node().retention().remove(OwnerRig.ACCOUNT, rig::hold));
+        assertEquals(MailError.CANNOT, refusal.error());
+        assertEquals(before, contents());
+    }
+
+    @Test
+    void removesNothingWhileHoldsCannotBeRead() {
+        fill();
+        int before = contents();
+        delete();
+        rig.failHolds(MailError.UNAVAILABLE);
+        clock.advance(Duration.ofDays(400));
+        round();
+        assertEquals(before, contents());
+        assertEquals(1, deletions());
     }
 }

@@ -1,6 +1,7 @@
 package io.culver.mailbox.owner;
 
 import io.culver.accounts.directory.AccountDeletion;
+import io.culver.accounts.store.Registry;
 import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.domain.Answer;
@@ -11,6 +12,7 @@ import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.IndexFiles;
 import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.mailbox.store.Store;
@@ -25,12 +27,17 @@ import io.culver.model.EntryId;
 import io.culver.model.Flags;
 import io.culver.model.HeapShare;
 import io.culver.model.InternalDate;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.Octets;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
 import io.culver.model.ThreadId;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,6 +62,7 @@ public final class OwnerRig {
     private Clock clock = Clock.systemUTC();
     private DataSize processHeap = HeapShare.OF_THIS_PROCESS.heap();
     private Duration retention = Duration.ofDays(14);
+    private DeletionGuard guard = DeletionGuard.of(store);
     private AccountLog log = store.accountLog();
     private SnapshotStore snapshots = store.snapshots();
 
@@ -147,7 +155,7 @@ public final class OwnerRig {
                 log,
                 snapshots,
                 store.retentions(),
-                DeletionGuard.of(store),
+                guard,
                 new DeleteContents(store.messages(), store.blobs()),
                 clock,
                 random,
@@ -221,5 +229,34 @@ public final class OwnerRig {
                         Instant.ofEpochSecond(1_700_000_000 + email.value() % 1_000_000_000)),
                 Optional.empty(),
                 ThreadId.alone(email));
+    }
+
+    /** Places a legal hold, in a row that is no valid record. */
+    public void hold() {
+        var _ = store.accounts().registry().add(holdRow());
+    }
+
+    public void release() {
+        var _ = store.accounts().registry().delete(holdRow());
+    }
+
+    private static Registry.Row holdRow() {
+        return new Registry.Row(
+                CoreSections.HOLD.of(ACCOUNT).text(), ACCOUNT.toString(), Octets.EMPTY);
+    }
+
+    /** Makes each read of a hold fail. */
+    void failHolds(MailError error) {
+        InvocationHandler failing =
+                (_, _, _) -> {
+                    throw new MailException(error, "the registry fails");
+                };
+        guard =
+                new DeletionGuard(
+                        (Registry)
+                                Proxy.newProxyInstance(
+                                        Registry.class.getClassLoader(),
+                                        new Class<?>[] {Registry.class},
+                                        failing));
     }
 }

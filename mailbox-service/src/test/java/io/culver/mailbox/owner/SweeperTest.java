@@ -48,6 +48,7 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -492,5 +493,33 @@ class SweeperTest {
                 MailError.CANNOT,
                 assertThrows(MailException.class, () -> owner.kept().requireContents(then))
                         .error());
+    }
+
+    @Test
+    void keepsAllUnderLegalHoldAndCatchesUpAfterwards() {
+        EmailId gone = append(begin(), A);
+        expunge(rig.owner(), A, uids(1, 1));
+        days(13);
+        rig.hold();
+        days(30);
+        rig.node().retention().dropPast(OwnerRig.ACCOUNT);
+        days(30);
+        assertTrue(isStored(0) && isKnown(gone));
+        rig.release();
+        day();
+        assertTrue(!isStored(0) && !isKnown(gone));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNAVAILABLE", "CORRUPTION"})
+    void servesAndDeletesNothingWhileHoldsCannotBeRead(MailError error) {
+        append(begin(), A);
+        expunge(rig.owner(), A, uids(1, 1));
+        rig.failHolds(error);
+        days(30);
+        assertThrows(MailException.class, () -> rig.node().retention().dropPast(OwnerRig.ACCOUNT));
+        day();
+        assertTrue(isStored(0));
+        assertEquals(List.of(), rig.node().verify(OwnerRig.ACCOUNT).differences());
     }
 }

@@ -157,4 +157,18 @@ class SchemaMigratorIT {
                 assertThrows(UnusableStoreException.class, () -> SharedCassandra.open(config));
         return String.valueOf(refusal.getMessage());
     }
+
+    @Test
+    void theMarkOfLegalHoldsOutlastsAReturnFromTheBucket() {
+        CassandraConfig marked = SharedCassandra.config("schema_holds");
+        try (var store = SharedCassandra.open(marked)) {
+            store.positions().markHolds();
+            store.messages().slimMetas().orElseThrow().mark().set(false);
+        }
+        try (var store = SharedCassandra.open(marked)) {
+            assertTrue(
+                    store.messages().slimMetas().orElseThrow().mark().isSet(),
+                    "0.4 looks for this row");
+        }
+    }
 }

@@ -227,6 +227,19 @@ class EmbeddedDurabilityTest {
     }
 
     @Test
+    void keepsTheMarkOfLegalHoldsBesideTheOthers() throws IOException {
+        try (Store store = open()) {
+            store.positions().markHolds();
+            store.positions().markHolds();
+            assertFalse(store.positions().isSite() || store.parcels().needsBucket().isSet());
+            store.parcels().needsBucket().set(true);
+            store.parcels().needsBucket().set(false);
+        }
+        open().close();
+        assertEquals("culver-store 11\n", Files.readString(directory.resolve("FORMAT")));
+    }
+
+    @Test
     void keepsTheMarksOfASiteAndOfABucketApart() throws IOException {
         try (Store store = open()) {
             assertFalse(store.positions().isSite());
