@@ -90,6 +90,10 @@ culver:
     longest-retention: 36500d
 
   # What the mailbox nodes do for the console. See docs/operating/console.md.
+  holds:
+    # Whether releasing, searching and exporting a legal hold need the approval of a second officer. Set it alike
+    # on all mailbox nodes.
+    four-eyes: true
   console:
     # The address at which users reach the console, such as `https://mail.example.org`. Notices of a loss, login
     # links and single sign-on need it.

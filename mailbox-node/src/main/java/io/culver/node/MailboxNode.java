@@ -29,6 +29,8 @@ import io.culver.node.file.FileTopic;
 import io.culver.node.group.GroupTopic;
 import io.culver.node.grpc.ExportedMessages;
 import io.culver.node.grpc.OperationsGrpcService;
+import io.culver.node.hold.HoldTopic;
+import io.culver.node.hold.store.HoldSites;
 import io.culver.node.jmap.JmapTopic;
 import io.culver.node.lastbackup.LastBackupTopic;
 import io.culver.node.listing.ListingTopic;
@@ -82,6 +84,7 @@ public final class MailboxNode implements AutoCloseable {
                     topic(ListingTopic.COMMANDS, it -> it.listing),
                     topic(TransferTopic.COMMANDS, it -> it.transfers),
                     topic(SiteTopic.COMMANDS, it -> it.sites),
+                    topic(HoldTopic.COMMANDS, it -> it.holds),
                     topic(AccountTopic.COMMANDS, MailboxNode::newAccountTopic),
                     topic(DomainTopic.COMMANDS, it -> it.domains),
                     topic(AttentionTopic.COMMANDS, it -> AttentionTopic.of(it.core)),
@@ -152,6 +155,7 @@ public final class MailboxNode implements AutoCloseable {
     private final ListingTopic listing;
     private final TransferTopic transfers;
     private final SiteTopic sites;
+    private final HoldTopic holds;
     private final GroupTopic groups;
     private final DomainTopic domains;
     private final FiguresTopic figures;
@@ -231,6 +235,7 @@ public final class MailboxNode implements AutoCloseable {
                         site,
                         settings.site(),
                         new SiteTopic.Neighbours(access, events, tasks, transfers, past));
+        holds = newHoldTopic(site);
         dispatcher.checkBy(sites::check);
         TOPICS.forEach(it -> it.addTo(this));
         core.accounts().accounts().deletion().add(new TopicEraser(topics, declaredRows()));
@@ -296,6 +301,17 @@ public final class MailboxNode implements AutoCloseable {
                 settings.retentions());
     }
 
+    private HoldTopic newHoldTopic(SiteStore site) {
+        var neighbours =
+                new HoldTopic.Neighbours(
+                        access,
+                        files.files(),
+                        objects::risks,
+                        HoldSites.NONE,
+                        () -> site.site().known().serves());
+        return new HoldTopic(core, settings.fourEyes(), neighbours);
+    }
+
     private SieveTopic newSieveTopic() {
         return SieveTopic.of(core, access, settings.sieve(), settings.relay());
     }
@@ -328,6 +344,10 @@ public final class MailboxNode implements AutoCloseable {
 
     public DomainTopic domains() {
         return domains;
+    }
+
+    public HoldTopic holds() {
+        return holds;
     }
 
     public SiteTopic sites() {

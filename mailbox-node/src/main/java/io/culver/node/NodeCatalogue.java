@@ -11,6 +11,7 @@ import io.culver.node.domain.DomainSections;
 import io.culver.node.event.feed.EventSections;
 import io.culver.node.figures.FigureSections;
 import io.culver.node.file.FileSections;
+import io.culver.node.hold.store.HoldSections;
 import io.culver.node.jmap.push.PushSections;
 import io.culver.node.jmap.send.SendingSections;
 import io.culver.node.listing.ListingSections;
@@ -40,6 +41,7 @@ public final class NodeCatalogue {
                                     EventSections.ALL,
                                     FigureSections.ALL,
                                     FileSections.ALL,
+                                    HoldSections.ALL,
                                     PushSections.ALL,
                                     SendingSections.ALL,
                                     ListingSections.ALL,

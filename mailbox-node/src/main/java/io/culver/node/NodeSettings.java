@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param outside the addresses that receivers and imports may have
  * @param throttle of logins to the console
  * @param pushContact at which push services reach the operator
+ * @param fourEyes whether releasing, searching and exporting legal holds need a second officer
  */
 public record NodeSettings(
         ExpiryPeriods standardExpiry,
@@ -35,7 +36,8 @@ public record NodeSettings(
         ConsoleConfig console,
         Optional<NoticeConfig> notices,
         RetentionRange retentions,
-        Optional<String> pushContact) {
+        Optional<String> pushContact,
+        boolean fourEyes) {
     /** Without expiry, a spam filter and a relay. */
     public static final NodeSettings STANDARD =
             new NodeSettings(
@@ -50,5 +52,6 @@ public record NodeSettings(
                     ConsoleConfig.STANDARD,
                     Optional.empty(),
                     RetentionRange.ANY,
-                    Optional.empty());
+                    Optional.empty(),
+                    true);
 }

@@ -87,7 +87,7 @@ class CatalogueTest {
             // Written only by a site without nodes of 0.4, which no standby of 0.4 follows.
             boolean isGuarded =
                     name.matches(
-                            "(site-changed|group-addresses|addresses-of) .*|suspended-domains|domain-changes|hold-...");
+                            "(site-changed|group-addresses|addresses-of) .*|suspended-domains|domain-changes|hold-...|matter(s|-.*)");
             assertEquals(
                     isGuarded || SHIPPED_BY_0_4.matcher(name).matches(),
                     CATALOGUE.isShipped(name),

@@ -230,7 +230,9 @@ public final class Access {
 
     private void requireAccount(Caller caller, LoginName name, Description description) {
         visible(caller, name)
-                .filter(_ -> !description.reads())
+
+                // A legal hold changes nothing in the account, and may concern an administrator.
+                .filter(_ -> !description.reads() && description.right() != Right.HOLDS)
                 .ifPresent(it -> requireUnprotected(caller, it, description.givesNoAccess()));
     }
 

@@ -57,7 +57,7 @@ public record AddAdministrator(
                         option = "--right",
                         label = "RIGHT",
                         text =
-                                "Only these rights, and lookup: accounts, sessions, mail, content, system, links. Can be repeated.")
+                                "Only these rights, and lookup: accounts, sessions, mail, content, system, links, holds. Can be repeated.")
                 List<Right> rights,
         @Argument(
                         option = "--network",
@@ -110,6 +110,9 @@ public record AddAdministrator(
 
     @Override
     public Release needs() {
+        if (rights.contains(Right.HOLDS)) {
+            return Release.V0_5;
+        }
         if (!rights.isEmpty() || !networks.isEmpty()) {
             return Release.V0_4;
         }

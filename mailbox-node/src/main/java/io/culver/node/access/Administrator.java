@@ -151,6 +151,10 @@ public record Administrator(
                 maker);
     }
 
+    boolean isOfficer() {
+        return chosenRights.contains(Right.HOLDS);
+    }
+
     Maker asMaker() {
         return new Maker(name, id);
     }

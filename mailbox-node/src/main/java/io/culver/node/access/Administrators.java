@@ -37,6 +37,7 @@ public final class Administrators {
     private final Clock clock;
     private final RandomGenerator random;
     private volatile Suspension suspension = Suspension.NONE;
+    private volatile Runnable beforeOfficer = () -> {};
 
     Administrators(Registry registry, Peers peers, Clock clock, RandomGenerator random) {
         this.registry = registry;
@@ -74,6 +75,9 @@ public final class Administrators {
                         wanted.networks(),
                         maker.asMaker());
         maker.requireMayPassOn(added.rights());
+        if (added.isOfficer()) {
+            beforeOfficer.run();
+        }
         suspension.exempt(secretOf(added));
         store(added);
     }
@@ -81,6 +85,11 @@ public final class Administrators {
     /** To be called before the node serves. */
     public void suspendBy(Suspension other) {
         suspension = other;
+    }
+
+    /** Sets what can refuse a new administrator with the right {@code holds}. */
+    public void beforeAddingOfficer(Runnable check) {
+        beforeOfficer = check;
     }
 
     boolean isSuspended(Administrator it) {

@@ -11,6 +11,8 @@ import io.culver.node.api.Caller;
 import io.culver.node.api.Right;
 import io.culver.node.api.TextForms;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -236,5 +238,19 @@ public final class Callers {
                 also.map(it -> Set.copyOf(it.domains())).orElse(Set.of()),
                 also.filter(Administrator::readOnly).isPresent(),
                 Optional.empty());
+    }
+
+    /** The operator or the administrator who calls. Fails as {@link #chainOf}. */
+    public Person personOf(Caller caller) {
+        return chainOf(caller).holder().map(this::personOf).orElse(Person.OPERATOR);
+    }
+
+    private Person personOf(Administrator it) {
+        List<String> marks = new ArrayList<>();
+        forms.of(it.name()).forEach(name -> marks.add("name " + name));
+        it.account().ifPresent(id -> marks.add("account " + id));
+        // The account may have got the name after the administrator did.
+        directory.find(it.name()).ifPresent(entry -> marks.add("account " + entry.account()));
+        return new Person(it.name().value(), it.id(), marks);
     }
 }

@@ -68,6 +68,10 @@ record Chain(List<Administrator> members) {
             throw new MailException(
                     MailError.LIMIT, "your rights were passed on too often to be passed on again");
         }
+        if (rights.contains(Right.HOLDS) && holder().isPresent()) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED, "only the operator gives the right holds");
+        }
         Set<Right> own = holder().map(Administrator::rights).orElse(Caller.OPERATOR.rights());
         for (Right right : rights) {
             // A link gives less than a new password does.

@@ -10,12 +10,14 @@ import io.culver.node.event.domain.EventReceiver;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Removes administrators with what they have passed on. Each step can be repeated. */
 public final class Dismissals {
     private final Administrators administrators;
     private final ConsoleLogins logins;
     private final EventTopic events;
+    private volatile Consumer<DomainName> listener = _ -> {};
 
     Dismissals(Administrators administrators, ConsoleLogins logins, EventTopic events) {
         this.administrators = administrators;
@@ -71,6 +73,7 @@ public final class Dismissals {
      * are removed.
      */
     public List<LoginName> takeAway(DomainName domain) {
+        listener.accept(domain);
         List<Administrator> concerned = administrators.of(domain);
         for (Administrator found : concerned) {
             if (found.without(domain).isEmpty()) {
@@ -81,6 +84,11 @@ public final class Dismissals {
         }
         administrators.clearIndex(domain);
         return concerned.stream().map(Administrator::name).toList();
+    }
+
+    /** Sets what takes further things from the holders of a domain that is erased. */
+    public void beforeTakingAway(Consumer<DomainName> other) {
+        listener = other;
     }
 
     /** Separates an erased account from its administrator, who keeps token and receivers. */

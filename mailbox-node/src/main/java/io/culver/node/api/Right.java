@@ -22,5 +22,7 @@ public enum Right {
      * Links that log users in to the console. Only administrators who were given it by name have
      * it.
      */
-    LINKS
+    LINKS,
+    /** Legal holds, and the mail that they keep. Only the operator gives it, by name. */
+    HOLDS
 }

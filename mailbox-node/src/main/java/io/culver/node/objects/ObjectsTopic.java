@@ -80,4 +80,9 @@ public record ObjectsTopic(Optional<ObjectStorage> storage, Optional<ObjectComma
     public void close() {
         storage.ifPresent(ObjectStorage::close);
     }
+
+    /** How the buckets could lose mail that Culver never deletes. */
+    public List<String> risks() {
+        return storage.map(ObjectStorage::risks).orElse(List.of());
+    }
 }

@@ -105,7 +105,8 @@ public final class TestNode implements AutoCloseable {
                         ConsoleConfig.STANDARD,
                         Optional.empty(),
                         RetentionRange.ANY,
-                        usual.pushContact());
+                        usual.pushContact(),
+                        usual.fourEyes());
         node =
                 new MailboxNode(
                         mailbox,

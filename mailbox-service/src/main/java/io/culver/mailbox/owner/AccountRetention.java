@@ -64,6 +64,11 @@ public final class AccountRetention {
         environment.retentions().put(account, new RetentionSetting(none, end, end));
     }
 
+    /** The earliest time that can be restored at this time, with the account's present setting. */
+    public Instant begin(AccountId account, Instant time) {
+        return environment.retention(account).begin(time);
+    }
+
     /** Whether an account can be restored that was deleted at this time. */
     public boolean isWithin(AccountId account, Instant time) {
         return !time.isBefore(environment.retention(account).begin(environment.clock().instant()));

@@ -87,6 +87,7 @@ public final class Settings implements AutoCloseable {
                         HttpSettings.class,
                         JmapSettings.class,
                         ConsoleSettings.class,
+                        HoldSettings.class,
                         NameSettings.class,
                         LmtpSettings.class,
                         AuthSettings.class,
@@ -131,6 +132,10 @@ public final class Settings implements AutoCloseable {
 
     public Pop3Settings pop3() {
         return bound(Pop3Settings.class);
+    }
+
+    public HoldSettings holds() {
+        return bound(HoldSettings.class);
     }
 
     public ConsoleSettings console() {

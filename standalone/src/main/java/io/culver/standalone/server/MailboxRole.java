@@ -173,7 +173,8 @@ final class MailboxRole {
                 settings.console().notices(),
                 new RetentionRange(
                         settings.http().shortestRetention(), settings.http().longestRetention()),
-                settings.jmap().checkedPushContact(settings.console().address()));
+                settings.jmap().checkedPushContact(settings.console().address()),
+                settings.holds().fourEyes());
     }
 
     private MailboxServiceConfig config() {

@@ -61,6 +61,7 @@ class ConfigFileTest {
                 relay: r
               http: {enabled: true, address: ha, port: 443, certificate: hc, key: hk, trusted-proxies: tp, calls-per-second: 5, private-targets: pt,
                 shortest-retention: 1d, longest-retention: 2d}
+              holds: {four-eyes: false}
               console: {address: ca, notice-from: 3, notice-language: de, administrators-need-second-factor: true, client-id: ci,
                 client-secret-file: cf, scope: cs, accept-provider-session: true, password-help: ph}
               jmap: {enabled: true, port: 444, url: ju, trusted-proxies: jp, connections: 5, connections-per-address: 6,
@@ -303,6 +304,7 @@ class ConfigFileTest {
         assertEquals(
                 new ConsoleSettings("ca", 3, "de", true, "ci", "cf", "cs", true, "ph"),
                 settings.console());
+        assertEquals(new HoldSettings(false), settings.holds());
         assertEquals(new JmapSettings(true, 444, "ju", "jp", 5, 6, 7, "pc"), settings.jmap());
         assertEquals(new Pop3Settings(true, 110, 995, "%u", "h", true), settings.pop3());
         assertEquals(new SieveSettings(true, 25), settings.sieve());

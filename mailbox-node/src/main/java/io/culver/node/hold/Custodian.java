@@ -1,0 +1,25 @@
+package io.culver.node.hold;
+
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.node.hold.store.Hold;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * An account that a matter keeps.
+ *
+ * @param login its present name, or its last one
+ * @param hold absent if the account's row is damaged, which keeps it, too
+ */
+public record Custodian(AccountId id, LoginName login, Optional<Hold> hold) {
+    /** The earliest time that the hold keeps. If that is unknown, all that is stored counts. */
+    public Instant keptFrom() {
+        return hold.flatMap(Hold::keptFrom).orElse(Instant.EPOCH);
+    }
+
+    /** Its name when the hold was placed. */
+    LoginName firstLogin() {
+        return hold.map(Hold::login).orElse(login);
+    }
+}
