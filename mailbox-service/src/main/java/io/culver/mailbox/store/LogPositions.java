@@ -135,4 +135,9 @@ public interface LogPositions {
      * keeps. Can be repeated.
      */
     default void markHolds() {}
+
+    /** Whether {@link #markHolds} was called. */
+    default boolean hasHolds() {
+        return false;
+    }
 }

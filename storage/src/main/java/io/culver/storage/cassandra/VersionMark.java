@@ -48,7 +48,7 @@ public final class VersionMark implements NeedsBucket {
         ofSite(client).set(true);
     }
 
-    private static VersionMark ofHolds(CqlClient client) {
+    public static VersionMark ofHolds(CqlClient client) {
         return new VersionMark(client, SchemaMigrator.HAS_HOLDS);
     }
 

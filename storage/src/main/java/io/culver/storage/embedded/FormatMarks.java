@@ -50,8 +50,12 @@ public final class FormatMarks implements NeedsBucket {
         }
     }
 
-    boolean hasHolds() throws IOException {
-        return DataDirectory.hasHolds(directory);
+    public boolean hasHolds() {
+        try {
+            return DataDirectory.hasHolds(directory);
+        } catch (IOException e) {
+            throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be read");
+        }
     }
 
     public synchronized void markHolds() {

@@ -215,4 +215,9 @@ final class LogPositionTable implements LogPositions {
     public void markHolds() {
         VersionMark.markHolds(client);
     }
+
+    @Override
+    public boolean hasHolds() {
+        return VersionMark.ofHolds(client).isSet();
+    }
 }

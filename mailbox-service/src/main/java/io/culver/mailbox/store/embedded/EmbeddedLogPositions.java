@@ -216,4 +216,9 @@ final class EmbeddedLogPositions implements LogPositions {
     public void markHolds() {
         marks.markHolds();
     }
+
+    @Override
+    public boolean hasHolds() {
+        return marks.hasHolds();
+    }
 }

@@ -14,6 +14,8 @@ import java.util.function.Predicate;
 
 /** The positions of receivers, in memory. */
 final class MemoryLogPositions implements LogPositions {
+    private volatile boolean hasHolds;
+
     private record Key(Receiver receiver, AccountId account) {}
 
     private final Map<Key, Stored> rows = new ConcurrentHashMap<>();
@@ -65,5 +67,15 @@ final class MemoryLogPositions implements LogPositions {
                 .map(Key::account)
                 .limit(limit)
                 .toList();
+    }
+
+    @Override
+    public void markHolds() {
+        hasHolds = true;
+    }
+
+    @Override
+    public boolean hasHolds() {
+        return hasHolds;
     }
 }
