@@ -63,6 +63,8 @@ class DeletionArchitectureTest {
     @Test
     void historyGoesOnlyAfterTheGuardWasAsked() {
         assertCallers(AccountLog.class, "delete", "DeletionGuard");
+        assertCallers(DeletionGuard.class, "whileCopyingAnew", "LogCopy"); // packed, or unfinished
+
         assertCallers(
                 AccountLog.class,
                 "restart",

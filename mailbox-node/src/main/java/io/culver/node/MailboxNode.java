@@ -30,7 +30,6 @@ import io.culver.node.group.GroupTopic;
 import io.culver.node.grpc.ExportedMessages;
 import io.culver.node.grpc.OperationsGrpcService;
 import io.culver.node.hold.HoldTopic;
-import io.culver.node.hold.store.HoldSites;
 import io.culver.node.jmap.JmapTopic;
 import io.culver.node.lastbackup.LastBackupTopic;
 import io.culver.node.listing.ListingTopic;
@@ -45,6 +44,7 @@ import io.culver.node.past.history.SupportConsent;
 import io.culver.node.record.DeclaredRows;
 import io.culver.node.sieve.SieveTopic;
 import io.culver.node.site.SiteTopic;
+import io.culver.node.site.primary.StandbyHolds;
 import io.culver.node.site.store.SiteStore;
 import io.culver.node.spam.SpamTopic;
 import io.culver.node.task.TaskTopic;
@@ -307,7 +307,7 @@ public final class MailboxNode implements AutoCloseable {
                         access,
                         files.files(),
                         objects::risks,
-                        HoldSites.NONE,
+                        new StandbyHolds(site, core.node().clock(), core.node().threads()::pause),
                         () -> site.site().known().serves());
         return new HoldTopic(core, settings.fourEyes(), neighbours);
     }

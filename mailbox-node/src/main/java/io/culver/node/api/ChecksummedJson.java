@@ -8,7 +8,7 @@ import java.util.zip.CRC32C;
  * Gives a stored JSON object a first field with a CRC-32C of its place and its other fields.
  * Version 0.3 skips the field, and writes objects without it.
  */
-final class ChecksummedJson {
+public final class ChecksummedJson {
     private static final String START = "{\"crc32c\":\"";
 
     /** With the digits, their closing quote and the comma. */
@@ -30,7 +30,7 @@ final class ChecksummedJson {
     }
 
     /** Whether the object has no checksum, or the right one for this place. */
-    static boolean isSound(String stored, String section, String name) {
+    public static boolean isSound(String stored, String section, String name) {
         return !hasChecksum(stored)
                 || (stored.length() > HEADER
                         && stored.equals(seal("{" + stored.substring(HEADER), section, name)));

@@ -1,5 +1,6 @@
 package io.culver.node.record;
 
+import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.StoredCredential;
 import io.culver.accounts.store.StoredLogins;
@@ -41,5 +42,14 @@ public record AccountRecord(
 
     public AccountRecord deletedAt(Optional<Instant> time) {
         return new AccountRecord(entry, time, credentials, logins, retention, expiry, uidls);
+    }
+
+    public AccountRecord withLogins(Optional<StoredLogins> others) {
+        return new AccountRecord(entry, deleted, credentials, others, retention, expiry, uidls);
+    }
+
+    /** As {@link Deletion#isErased}. */
+    public boolean isErased() {
+        return deleted.filter(it -> new Deletion(entry, it).isErased()).isPresent();
     }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
         takesLong = true,
         atStandby = true,
         text = {
-            "Deletes for good what this site keeps of a deleted account.",
+            "Orders the erasure of what this site keeps of a deleted account.",
             "A standby keeps it for its history, also after 'account delete --now' at the primary."
         })
 public record EraseAccount(
@@ -46,12 +46,15 @@ public record EraseAccount(
 
     @Override
     public Operation.Done run(Call<SiteTopic> on) {
-        var _ = SiteTopic.calling(() -> new SiteErasure(on.topic().node()).erase(account, id));
+        var erasure =
+                new SiteErasure(on.topic().node(), on.caller().rights().contains(Right.HOLDS));
+        var _ = SiteTopic.calling(() -> erasure.erase(account, id));
         return new Operation.Done();
     }
 
     @Override
     public void print(Operation.Done result, Output out) {
-        out.line("mail of %s deleted for good at this site", account);
+        // A legal hold defers the erasure, and the caller may not know of holds.
+        out.line("account %s deleted for good at this site; erasure of its mail ordered", account);
     }
 }

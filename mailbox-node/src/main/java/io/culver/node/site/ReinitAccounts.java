@@ -19,6 +19,7 @@ import io.culver.node.api.WrongUsage;
 import io.culver.node.record.AccountRecord;
 import io.culver.node.site.link.SiteRole;
 import io.culver.node.site.standby.ReinitWalk;
+import io.culver.node.site.standby.StandbyCommands;
 import io.culver.node.site.standby.StandbyNode;
 import io.culver.node.site.store.LeftOut;
 import io.culver.node.transfer.grpc.AccountPartBatches;
@@ -52,7 +53,8 @@ public record ReinitAccounts(
                         label = "DIR",
                         text = "First packs them into this directory; give its absolute path.")
                 Optional<String> keep,
-        @Argument(option = "--discard", text = "Keeps nothing.") boolean discard)
+        @Argument(option = "--discard", text = "Keeps nothing. Not for accounts under legal hold.")
+                boolean discard)
         implements Operation<SiteTopic, ReinitAccounts.Progress> {
     public ReinitAccounts {
         if (account.isPresent() == all) {
@@ -79,27 +81,41 @@ public record ReinitAccounts(
     @Override
     public ReinitAccounts.Progress run(
             Call<SiteTopic> on, Consumer<ReinitAccounts.Progress> progress) {
-        SiteTopic topic = on.topic();
+        return run(on.topic().node(), on.topic().reinit(), progress);
+    }
+
+    Progress run(StandbyNode node, ReinitWalk walk, Consumer<Progress> progress) {
+        var standby = new StandbyCommands(node);
         var count = new AtomicLong();
         LongConsumer discarded =
                 more -> progress.accept(new Progress(false, count.addAndGet(more)));
         Optional<ReinitWalk.Keeper> keeper =
-                keep.map(Path::of).map(directory -> (id, step) -> pack(topic, id, directory, step));
-        for (LeftOut named : topic.standby().toDiscard(account)) {
+                keep.map(Path::of).map(directory -> (id, step) -> pack(node, id, directory, step));
+        boolean isWhole = true;
+        for (LeftOut named : standby.toDiscard(account)) {
             keeper.ifPresent(it -> it.keep(named.key().id(), () -> discarded.accept(0)));
-            topic.standby().discard(named);
-            discarded.accept(1);
+            if (standby.discard(named, keeper.isPresent())) {
+                discarded.accept(1);
+            } else {
+                isWhole = false;
+            }
         }
         // A paused standby does not call its primary.
-        if (all && topic.node().here().site().current().role() == SiteRole.STANDBY) {
-            topic.reinit().run(keeper, discarded);
+        if (all && node.here().site().current().role() == SiteRole.STANDBY) {
+            isWhole &= walk.run(keeper, discarded);
+        }
+        if (!isWhole) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "An account under legal hold needs --keep. %s other accounts are copied anew"
+                            .formatted(count));
         }
         return new Progress(true, count.get());
     }
 
-    private static void pack(SiteTopic topic, AccountId id, Path directory, Runnable step) {
-        StandbyNode node = topic.node();
-        Optional<AccountRecord> record = node.records().record(id);
+    private static void pack(StandbyNode node, AccountId id, Path directory, Runnable step) {
+
+        Optional<AccountRecord> record = node.records().kept(id);
         if (record.isEmpty()) {
             return; // its first copy is not complete
         }
@@ -117,7 +133,7 @@ public record ReinitAccounts(
                                 id.toString().substring(0, 8),
                                 node.now().toEpochMilli());
         Consumer<Consumer<AccountPart>> parts =
-                record.get().deleted().isPresent()
+                record.get().deleted().isPresent() && !node.owners().guard().keeps(id)
                         ? out ->
                                 reader.readState(
                                         entry, node.owners().wholeState(id).readAny().state(), out)

@@ -12,6 +12,7 @@ import io.culver.node.site.standby.Comparison;
 import io.culver.node.site.standby.Fetchers;
 import io.culver.node.site.standby.FormerSites;
 import io.culver.node.site.standby.NodeFetchers;
+import io.culver.node.site.standby.ShippedHolds;
 import io.culver.node.site.standby.StandbyNode;
 import io.culver.node.site.standby.StandbyPass;
 import io.culver.node.site.store.Site;
@@ -77,6 +78,20 @@ final class SiteRounds {
                             metrics.setRescuesDue(node.here().formers().due().size());
                         })
                 .urgent();
+    }
+
+    Round holds() {
+        return Round.every(SiteLimits.BETWEEN_COUNTS, "site-holds", this::countHolds)
+                .firstAfter(Duration.ofMinutes(10));
+    }
+
+    private void countHolds(Pass pass) {
+        if (node.here().site().known().installation().isPresent()) {
+            var holds = new ShippedHolds(node);
+            holds.time()
+                    .ifPresent(time ->
+                            pass.forEachOwn(DirectorySlice.ALL, it -> holds.count(it, time)));
+        }
     }
 
     /** A standby has no users whose commands could go first. */

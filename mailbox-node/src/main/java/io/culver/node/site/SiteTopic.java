@@ -118,7 +118,8 @@ public final class SiteTopic implements Topic {
                         core.copy(),
                         new Semaphore(SiteLimits.SNAPSHOTS, true),
                         core.node().clock(),
-                        "");
+                        "",
+                        0);
         rounds = new SiteRounds(node, others.transfers().all());
         reinit = new ReinitWalk(node, others.transfers().all());
         restoreJobs =
@@ -280,7 +281,7 @@ public final class SiteTopic implements Topic {
 
     @Override
     public List<Round> rounds() {
-        return List.of(rounds.role());
+        return List.of(rounds.role(), rounds.holds());
     }
 
     @Override

@@ -292,7 +292,8 @@ final class RoleSimulation {
                         .here
                         .rows()
                         .updateStandbyReport(it ->
-                                new SiteRows.StandbyReport(it.passes(), clock.instant(), now, 0));
+                                new SiteRows.StandbyReport(
+                                        it.passes(), clock.instant(), now, 0, true));
     }
 
     private void switchTo(Place standby) {

@@ -39,6 +39,7 @@ import io.culver.model.MessageRow;
 import io.culver.model.ModSeq;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
+import io.culver.model.Release;
 import io.culver.model.Rights;
 import io.culver.model.RightsChange;
 import io.culver.model.SearchCriteria;
@@ -125,6 +126,12 @@ final class SimulatedSite implements AutoCloseable {
     /** The accounts of its other nodes. */
     final Set<AccountId> elsewhere = ConcurrentHashMap.newKeySet();
 
+    /** What its new connections tell the other site. */
+    int release = Release.latest().number();
+
+    /** Its other nodes. */
+    List<Peers.Node> nodes = List.of();
+
     /** What happens while a command waits. */
     Pause meanwhile = _ -> {};
 
@@ -186,7 +193,8 @@ final class SimulatedSite implements AutoCloseable {
                         core.copy(),
                         new Semaphore(1),
                         clock,
-                        "");
+                        "",
+                        0);
         here.later().watch(core.accounts().credentials());
         here.site().onNewRole(_ -> core.mail().owners().evictAll());
     }
@@ -428,7 +436,9 @@ final class SimulatedSite implements AutoCloseable {
                 throw new LinkFailure("No answer from " + link.address());
             }
             return Hook.before(
-                    Primary.class, other.served.as(TextForms.format(link.token())), () -> onLink);
+                    Primary.class,
+                    other.served.as(TextForms.format(link.token()), release),
+                    () -> onLink);
         }
     }
 
@@ -448,6 +458,11 @@ final class SimulatedSite implements AutoCloseable {
 
         @Override
         public void onMove(Runnable listener) {}
+
+        @Override
+        public List<Peers.Node> others() {
+            return nodes;
+        }
     }
 
     private static final class NoSearch implements TextSearch {

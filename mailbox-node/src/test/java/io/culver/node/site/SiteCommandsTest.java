@@ -223,7 +223,7 @@ class SiteCommandsTest {
     }
 
     private AccountId erase(Optional<AccountId> id) {
-        return new SiteErasure(second.node).erase(NAME, id.map(AccountId::toString));
+        return new SiteErasure(second.node, true).erase(NAME, id.map(AccountId::toString));
     }
 
     @Test

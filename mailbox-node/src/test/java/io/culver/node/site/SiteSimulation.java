@@ -191,7 +191,8 @@ final class SiteSimulation {
                                                         each.reaching(new ModSeq(Long.MAX_VALUE)))
                                                 .toList(),
                                         it.lag(),
-                                        it.leftOut()));
+                                        it.leftOut(),
+                                        it.obeysHolds()));
                     }
                     disturb(true);
                     Optional<Object> result = call.get();

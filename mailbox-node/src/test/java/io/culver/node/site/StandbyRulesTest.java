@@ -179,7 +179,9 @@ class StandbyRulesTest {
         primary.sweep();
         assertOnlyAdaIsLeftOut("no longer has");
         assertEquals(List.of("first"), texts(ADA));
-        standby.asStandby.toDiscard(Optional.empty()).forEach(standby.asStandby::discard);
+        standby.asStandby
+                .toDiscard(Optional.empty())
+                .forEach(it -> standby.asStandby.discard(it, false));
         standby.pass();
         assertEquals(List.of(), leftOut());
         assertEquals(List.of("second"), texts(ADA));
@@ -263,7 +265,7 @@ class StandbyRulesTest {
     void namesAnAccountUntilItsInterruptedNewCopyIsWhole() {
         standby.asStandby
                 .toDiscard(Optional.of(new LoginName("ada")))
-                .forEach(standby.asStandby::discard);
+                .forEach(it -> standby.asStandby.discard(it, false));
         standby.onStore =
                 (name, _, call) -> {
                     Optional<Object> result = call.get();

@@ -19,6 +19,8 @@ import java.util.function.BooleanSupplier;
  * a command or a delivery.
  */
 public final class DeletionGuard {
+    private static final ScopedValue<AccountId> COPIED_ANEW = ScopedValue.newInstance();
+
     private final Registry registry;
     private volatile BooleanSupplier isPaused = () -> false;
 
@@ -54,7 +56,8 @@ public final class DeletionGuard {
      * holds.
      */
     public void require(AccountId account) {
-        if (keeps(account)) {
+        boolean isCopiedAnew = COPIED_ANEW.isBound() && COPIED_ANEW.get().equals(account);
+        if (!isCopiedAnew && keeps(account)) {
             throw new MailException(
                     MailError.CANNOT,
                     "The account's data cannot be replaced or removed now: ask the operator");
@@ -87,5 +90,13 @@ public final class DeletionGuard {
     public void deleteLog(AccountLog log, AccountId account) {
         require(account);
         log.delete(account);
+    }
+
+    /**
+     * Lets this thread remove an account under hold. Only for a copy of another site's account that
+     * is unfinished or packed.
+     */
+    public static void whileCopyingAnew(AccountId account, Runnable removal) {
+        ScopedValue.where(COPIED_ANEW, account).run(removal);
     }
 }

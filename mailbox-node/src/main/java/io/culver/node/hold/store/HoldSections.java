@@ -29,7 +29,7 @@ public final class HoldSections {
                     new Bound("1,000", "the holds that have ended"),
                     WITH_HOLD);
 
-    static final Section ACTIONS =
+    public static final Section ACTIONS =
             new Section(
                     "matter-actions ID",
                     "number",

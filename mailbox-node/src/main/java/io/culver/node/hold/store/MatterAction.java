@@ -27,6 +27,9 @@ public record MatterAction(
     public enum Kind {
         PLACED,
         ARRIVED,
+
+        /** A rescue has left a history of the account at the former primary. */
+        FORKED,
         REQUESTED,
         APPROVED,
         SEARCHED,

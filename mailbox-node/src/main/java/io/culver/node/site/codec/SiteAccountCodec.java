@@ -59,7 +59,8 @@ public final class SiteAccountCodec {
                         .setStanding(TextForms.format(account.standing()))
                         .setRelation(TextForms.format(account.relation()))
                         .addAllEntries(account.entries().stream().map(OctetsCodec::encode).toList())
-                        .setRescued(account.isRescued());
+                        .setRescued(account.isRescued())
+                        .setUnderHold(account.isUnderHold());
         account.head().ifPresent(it -> message.setHead(encode(it)));
         account.record().ifPresent(it -> message.setRecord(encode(it)));
         account.unsent()
@@ -129,7 +130,8 @@ public final class SiteAccountCodec {
                                 ? Optional.of(OctetsCodec.decode(message.getSharedPositions()))
                                 : Optional.empty(),
                         own),
-                message.getRescued());
+                message.getRescued(),
+                message.getUnderHold());
     }
 
     private static AccountRecord decode(SiteRecord message) {

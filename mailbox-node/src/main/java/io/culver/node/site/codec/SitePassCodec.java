@@ -97,7 +97,8 @@ public final class SitePassCodec {
                         .putAllSeen(pass.seen())
                         .setPass(pass.pass())
                         .addAllChanges(pass.stored().stream().map(SitePassCodec::encode).toList())
-                        .setLeftOut(pass.leftOut());
+                        .setLeftOut(pass.leftOut())
+                        .setObeysHolds(pass.obeysHolds());
         pass.lag().ifPresent(it -> message.setLag(it.toMillis()));
         return message.build();
     }
@@ -152,6 +153,7 @@ public final class SitePassCodec {
                 it.getPass(),
                 it.getChangesList().stream().map(SitePassCodec::decode).toList(),
                 it.hasLag() ? Optional.of(Duration.ofMillis(it.getLag())) : Optional.empty(),
-                it.getLeftOut());
+                it.getLeftOut(),
+                it.getObeysHolds());
     }
 }

@@ -8,6 +8,7 @@ import io.culver.model.EntryId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.Release;
 import io.culver.node.api.TextForms;
 import io.culver.node.site.codec.SiteAccountCodec;
 import io.culver.node.site.codec.SitePassCodec;
@@ -81,6 +82,7 @@ public final class RemotePrimary implements Primary {
         address = link.address();
         connection = connector.get();
         headers.put(SitesGrpcService.TOKEN, TextForms.format(link.token()));
+        headers.put(SitesGrpcService.RELEASE, Integer.toString(Release.latest().number()));
     }
 
     /**

@@ -51,6 +51,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -59,6 +60,8 @@ import java.util.function.Supplier;
 public final class SitesGrpcService extends SitesGrpc.SitesImplBase {
     static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("culver-site-token", Metadata.ASCII_STRING_MARSHALLER);
+    static final Metadata.Key<String> RELEASE =
+            Metadata.Key.of("culver-site-release", Metadata.ASCII_STRING_MARSHALLER);
     private static final Context.Key<Primary> CALLED = Context.key("primary");
 
     private final Streaming streaming;
@@ -70,10 +73,10 @@ public final class SitesGrpcService extends SitesGrpc.SitesImplBase {
     /**
      * Returns the service.
      *
-     * @param primary answers the caller with this token
+     * @param primary answers the caller with this token and release
      */
     public static ServerServiceDefinition of(
-            Function<String, Primary> primary, Streaming streaming) {
+            BiFunction<String, Integer, Primary> primary, Streaming streaming) {
         return ServerInterceptors.intercept(
                 new SitesGrpcService(streaming),
                 new ServerInterceptor() {
@@ -82,12 +85,19 @@ public final class SitesGrpcService extends SitesGrpc.SitesImplBase {
                             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
                         String token = Objects.requireNonNullElse(headers.get(TOKEN), "");
                         return Contexts.interceptCall(
-                                Context.current().withValue(CALLED, primary.apply(token)),
+                                Context.current()
+                                        .withValue(
+                                                CALLED, primary.apply(token, releaseIn(headers))),
                                 call,
                                 headers,
                                 next);
                     }
                 });
+    }
+
+    private static int releaseIn(Metadata headers) {
+        String text = Objects.requireNonNullElse(headers.get(RELEASE), "");
+        return text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : 0;
     }
 
     private static void call(Consumer<Primary> work) {

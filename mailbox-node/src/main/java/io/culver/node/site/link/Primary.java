@@ -103,13 +103,15 @@ public interface Primary extends AutoCloseable {
      * @param stored the changes that need not be listed any more
      * @param lag the age of the standby's time of completeness; absent if it has none
      * @param leftOut how many accounts and records the standby leaves out
+     * @param obeysHolds whether all its nodes obey legal holds
      */
     record Confirmation(
             Map<Integer, String> seen,
             String pass,
             List<Pending> stored,
             Optional<Duration> lag,
-            long leftOut) {}
+            long leftOut,
+            boolean obeysHolds) {}
 
     /** The status of an account at the primary. */
     enum Standing {
@@ -129,8 +131,9 @@ public interface Primary extends AutoCloseable {
      * @param relation whether that log continues the caller's
      * @param entries that follow the caller's last one, as they are stored; maybe not all
      * @param record absent if it was not requested, or the account has no name and cannot be
-     *     undeleted
+     *     undeleted. Under legal hold, it is {@linkplain AccountRecord#isErased erased} instead
      * @param isRescued whether {@link #markRescued} was called for this head, in this term
+     * @param isUnderHold whether a legal hold keeps it; false unless the record was requested
      */
     record Account(
             Standing standing,
@@ -139,7 +142,8 @@ public interface Primary extends AutoCloseable {
             List<Octets> entries,
             Optional<AccountRecord> record,
             Unsent unsent,
-            boolean isRescued) {}
+            boolean isRescued,
+            boolean isUnderHold) {}
 
     /** The arguments of {@link #account}. */
     record Wanted(AccountId account, Optional<EntryId> known, boolean withRecord) {}

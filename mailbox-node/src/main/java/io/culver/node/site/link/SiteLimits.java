@@ -93,6 +93,12 @@ public final class SiteLimits {
     /** Former primaries that a site remembers. It first forgets those whose rescue has ended. */
     public static final int FORMER_PRIMARIES = 64;
 
+    /** How long {@code hold add} waits for the standby. */
+    public static final Duration HOLD_WAIT = Duration.ofSeconds(10);
+
+    /** How often a site counts the days for which it still obeys released legal holds. */
+    public static final Duration BETWEEN_COUNTS = Duration.ofHours(4);
+
     /** Attempts at a change that others overtake. */
     public static final int ATTEMPTS = 10;
 

@@ -48,6 +48,7 @@ import java.util.function.Function;
  * Answers one caller of the port. A call of the standby writes no mail.
  *
  * @param contents also reads what is in a bucket
+ * @param release the {@link Release#number} of the caller; zero before 0.5
  */
 public record ServedPrimary(
         SiteRecords records,
@@ -56,10 +57,12 @@ public record ServedPrimary(
         StoreCopy copy,
         Semaphore snapshots,
         Clock clock,
-        String token)
+        String token,
+        int release)
         implements Primary {
-    public ServedPrimary as(String other) {
-        return new ServedPrimary(records, contents, commands, copy, snapshots, clock, other);
+    public ServedPrimary as(String otherToken, int otherRelease) {
+        return new ServedPrimary(
+                records, contents, commands, copy, snapshots, clock, otherToken, otherRelease);
     }
 
     private SiteStore here() {
@@ -96,6 +99,16 @@ public record ServedPrimary(
     private Site checked() {
         Site recent = here().site().recent();
         return checked(isStandbyOf(recent) ? recent : here().site().current());
+    }
+
+    /**
+     * An earlier standby would sweep what a legal hold keeps. Its operator may not know of holds.
+     */
+    private void requireRecentCaller() {
+        if (release < Release.V0_5.number() && here().plain().positions().hasHolds()) {
+            throw new LinkFailure(
+                    "The primary needs a standby of version 0.5 or later: upgrade the standby");
+        }
     }
 
     private void requireOriginal() {
@@ -155,6 +168,7 @@ public record ServedPrimary(
         }
         Site.Standby invited = matching.get();
         requireOriginal();
+        requireRecentCaller();
         if (invited.token().isPresent() && !isStandbyOf(site)) {
             throw new LinkFailure("The invitation was used by another standby");
         }
@@ -200,6 +214,7 @@ public record ServedPrimary(
     @Override
     public Primary.Changes changes(Set<Integer> parts) {
         Primary.State state = state(checked(here().site().current()));
+        requireRecentCaller();
         ChangeList.Listing listed = here().changes().read(parts);
         // Read last: if another caller has confirmed something meanwhile, this one learns of it.
         return new Primary.Changes(
@@ -231,7 +246,8 @@ public record ServedPrimary(
                         passes.set(part, pass.pass());
                     }
                 });
-        return new SiteRows.StandbyReport(passes, now, pass.lag().map(now::minus), pass.leftOut());
+        return new SiteRows.StandbyReport(
+                passes, now, pass.lag().map(now::minus), pass.leftOut(), pass.obeysHolds());
     }
 
     /**
@@ -242,7 +258,7 @@ public record ServedPrimary(
     public Primary.Account account(AccountId account, Optional<EntryId> known, boolean withRecord) {
         Site site = checked();
         var _ = here().numbers().tryToSkip(account);
-        Optional<AccountRecord> read = withRecord ? records.record(account) : Optional.empty();
+        Optional<AccountRecord> read = withRecord ? records.kept(account) : Optional.empty();
         Optional<Head> first = here().guarded().accountLog().head(account);
         Optional<ShippedLog.Page> page =
                 first.flatMap(
@@ -260,7 +276,8 @@ public record ServedPrimary(
                 page.map(it -> fitting(it.entries())).orElse(List.of()),
                 record,
                 isDeleted ? Unsent.NOTHING : records.unsent(account),
-                head.isPresent() && isRescued(site, account, head.get()));
+                head.isPresent() && isRescued(site, account, head.get()),
+                withRecord && records.owners().guard().keeps(account));
     }
 
     @Override
@@ -331,12 +348,15 @@ public record ServedPrimary(
                 .toList();
     }
 
-    /** A standby keeps deleted accounts longer. */
+    /** A standby keeps deleted accounts and legal holds longer. */
     private boolean differs(Primary.Summary other) {
         Primary.Summary own = records.summary(other.key());
-        return (other.key().isAccount() && own.digest().size() == 0)
-                ? other.isLive()
-                : !own.equals(other);
+        if (other.key().isAccount() && own.digest().size() == 0) {
+            return other.isLive();
+        }
+        return !own.equals(other)
+                && (own.isLive()
+                        || records.ofClosedLog(other.key()).filter(other::equals).isEmpty());
     }
 
     /** Lists it as changed. Returns false if it was listed before. */

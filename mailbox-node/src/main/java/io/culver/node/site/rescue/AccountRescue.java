@@ -1,24 +1,30 @@
 package io.culver.node.site.rescue;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.owner.ShippedLog;
 import io.culver.model.AccountId;
+import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
+import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.model.UidSet;
 import io.culver.node.past.history.SupportConsent;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.Survey;
+import io.culver.node.site.standby.LogCopy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /** Rescues the log of one account. It deletes no mail at either site. */
 record AccountRescue(Rescue rescue, AccountId account, Survey.Found found, Findings findings) {
@@ -104,6 +110,9 @@ record AccountRescue(Rescue rescue, AccountId account, Survey.Found found, Findi
      * with the mail.
      */
     void bringMail() {
+        if (!rescue.isPreview() && there().record().isPresent() && !isLive() && isUnderHold()) {
+            inTurn(this::bringErased);
+        }
         if (!isForked()) {
             return;
         }
@@ -115,8 +124,50 @@ record AccountRescue(Rescue rescue, AccountId account, Survey.Found found, Findi
             }
         }
         if (!rescue.isPreview() && !there().isRescued()) {
+            if (isUnderHold() && !findings.isCopied) {
+                new LostHolds(rescue).recordFork(account);
+            }
             rescue.former().markRescued(account);
         }
+    }
+
+    private boolean isUnderHold() {
+        return rescue.node().owners().guard().keeps(account);
+    }
+
+    /** Brings what this site has erased before it knew of the legal hold, or would never copy. */
+    private void bringErased() {
+        if (!rescue.here().has(account)) {
+            if (!isNew()) {
+                new WholeCopy(rescue, account, found, findings).runErased();
+            }
+        } else if (rescue.node().records().record(account).isEmpty()
+                && rescue.node().store().accountLog().head(account).isPresent()) {
+            refill(Fork.find(rescue, account).seq());
+        }
+    }
+
+    /** Fetches the missing contents of the entries that both sites have. */
+    private void refill(ModSeq fork) {
+        ShippedLog log = rescue.node().owners().shipped(account);
+        AccountState first = log.oldest();
+        if (first.seq().isAfter(fork)) {
+            return;
+        }
+        Roaring64Bitmap emails = NewContents.of(first);
+        var _ =
+                log.replay((_, seq, entry) -> {
+                    if (seq.isAfter(fork)) {
+                        return false;
+                    }
+                    entry.change().contents().forEach(it -> emails.addLong(it.email().value()));
+                    return true;
+                });
+        var copy = new LogCopy(rescue.node(), rescue.former(), account, true, _ -> {});
+        emails.stream()
+                .mapToObj(EmailId::new)
+                .gather(Gatherers.windowFixed(SiteLimits.PER_CALL))
+                .forEach(copy::fetch);
     }
 
     /** Does nothing unless the account will be copied. */

@@ -109,10 +109,22 @@ public final class RangeRescue {
      */
     private void run() {
         Set<RecordKey> there = new LinkedHashSet<>();
-        rescue.former()
-                .keys(
-                        order.range.slices(),
-                        keys -> keys.stream().filter(this::matters).forEach(there::add));
+        List<RecordKey> ofHolds = new ArrayList<>();
+        Consumer<RecordKey> sort =
+                key -> {
+                    if (matters(key)) {
+                        there.add(key);
+                    } else if (!order.preview && LostHolds.isFor(order.stage, key)) {
+                        ofHolds.add(key);
+                    }
+                };
+        rescue.former().keys(order.range.slices(), keys -> keys.forEach(sort));
+        if (!ofHolds.isEmpty()) {
+            new LostHolds(rescue)
+                    .bring(
+                            ofHolds,
+                            rescue.here().formers().find(order.site).orElseThrow().replaced());
+        }
         if (order.stage == Stage.MAIL) {
             visit(there.stream().filter(RecordKey::isAccount).toList(), _ -> true);
             Together.forEach(

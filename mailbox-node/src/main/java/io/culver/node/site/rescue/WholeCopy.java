@@ -1,5 +1,6 @@
 package io.culver.node.site.rescue;
 
+import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
@@ -78,13 +79,7 @@ record WholeCopy(Rescue rescue, AccountId account, Survey.Found found, Findings 
                         account,
                         true,
                         it -> findings.lost.add("the damaged message M" + it.value()));
-        rescue.here().numbers().markAsNew(account);
-        if (!canContinue(copy)) {
-            MarkedLog.requireUnchanged(!rescue.here().has(account));
-            copy.remove();
-        }
-        copy.begin(0);
-        copy.follow(there.head().orElseThrow().seq(), List.of());
+        fetch(copy, there);
         // The life records the fork, for a repetition and for the rescue after a further promotion.
         Head head = rescue.node().store().accountLog().head(account).orElseThrow();
         Optional<AccountState> copied =
@@ -100,6 +95,28 @@ record WholeCopy(Rescue rescue, AccountId account, Survey.Found found, Findings 
             var _ = owners.statuses().hold(account);
         }
         return state;
+    }
+
+    /** Copies an account that only a legal hold keeps here. It gets no name, and no findings. */
+    void runErased() {
+        StandbyNode node = rescue.node();
+        Primary.Account there = found.account().orElseThrow();
+        AccountRecord record = there.record().orElseThrow();
+        fetch(new LogCopy(node, rescue.former(), account, true, _ -> {}), there);
+        node.owners().statuses().close(account);
+        AccountRecord own = node.records().record(record.entry(), Optional.empty());
+        new RecordCopy(node).write(own, own.withLogins(record.logins()));
+        rescue.here().guardedAccounts().directory().putDeletion(Deletion.erased(record.entry()));
+    }
+
+    private void fetch(LogCopy copy, Primary.Account there) {
+        rescue.here().numbers().markAsNew(account);
+        if (!canContinue(copy)) {
+            MarkedLog.requireUnchanged(!rescue.here().has(account));
+            copy.remove();
+        }
+        copy.begin(0);
+        copy.follow(there.head().orElseThrow().seq(), List.of());
     }
 
     private boolean canContinue(LogCopy copy) {

@@ -60,6 +60,7 @@ final class AccountTurn implements LogCopy.Watcher {
     private volatile Instant deadline = Instant.MAX;
     private Optional<Own> prepared = Optional.empty();
     private Optional<ModSeq> reached = Optional.empty();
+    private Optional<Roaring64Bitmap> presentThere = Optional.empty();
     private boolean isErased;
     private boolean isDetached;
     private boolean hasEnded;
@@ -175,7 +176,15 @@ final class AccountTurn implements LogCopy.Watcher {
     }
 
     private boolean isDiscarded() {
-        return row.stored().filter(it -> it.cause() == LeftOut.Cause.DISCARDED).isPresent();
+        return row.stored().filter(LeftOut::isGivenUp).isPresent();
+    }
+
+    private boolean isPacked() {
+        return row.stored().filter(it -> it.cause() == LeftOut.Cause.PACKED).isPresent();
+    }
+
+    private boolean isUnderHold() {
+        return node.owners().guard().keeps(account);
     }
 
     private Optional<LeftOut> leftOut(LeftOut.Cause cause, String reason) {
@@ -275,17 +284,26 @@ final class AccountTurn implements LogCopy.Watcher {
                         both.there.standing(),
                         both.there.relation(),
                         both.there.record().isPresent());
-        isErased = there.isErased();
+        isErased =
+                there.isErased() || both.there.record().filter(AccountRecord::isErased).isPresent();
+        if (both.there.isUnderHold()) {
+            new ShippedHolds(node).expect(account);
+        }
         Verdict.Name named = nameOf(both.own);
         if (named == Verdict.Name.NONE) {
             complete = Optional.empty();
+        } else if (isDiscarded() && !isPacked() && isUnderHold()) {
+            row.store(unfinished()); // the hold has arrived after the operator's command
         }
         // This reads the whole account, so only where it can matter.
         boolean isExpendable =
                 there.differs()
                         && named != Verdict.Name.NONE
                         && !isDiscarded()
-                        && both.own.head.filter(it -> isRescued(it) || neverHadMail()).isPresent();
+                        && both.own
+                                .head
+                                .filter(it -> (isRescued(it) && !isUnderHold()) || neverHadMail())
+                                .isPresent();
         Verdict.Log log = both.own.head.map(AccountTurn::logOf).orElse(Verdict.Log.NONE);
         return Verdict.of(new Verdict.Here(named, log, mark(), isExpendable), there);
     }
@@ -320,9 +338,14 @@ final class AccountTurn implements LogCopy.Watcher {
                         || records.writeUnsent(
                                 account, node.records().unsent(account), there.unsent()));
         followLog(both, isFirst);
-        there.record()
-                .ifPresent(
-                        it -> records.write(own.record.orElseGet(() -> recordOf(it.entry())), it));
+        if (there.record().isPresent()) {
+            AccountRecord next = there.record().get();
+            AccountRecord before = own.record.orElseGet(() -> recordOf(next.entry()));
+            // An erasure at the primary must not take the credentials from the standby's history.
+            records.write(
+                    before,
+                    next.isErased() ? before.withLogins(next.logins().or(before::logins)) : next);
+        }
         finish(there, own.entry);
     }
 
@@ -331,7 +354,7 @@ final class AccountTurn implements LogCopy.Watcher {
             throw new Stop(
                     LeftOut.Cause.REFUSED, "The primary has sent the record of another account");
         }
-        if (name.isEmpty()) {
+        if (name.isEmpty() && !record.isErased()) {
             node.here()
                     .names()
                     .record(account, record.entry().login()); // in case that its row is damaged
@@ -358,7 +381,10 @@ final class AccountTurn implements LogCopy.Watcher {
         complete = Optional.empty();
         missing.clear();
         copied = 0;
-        row.store(leftOut(LeftOut.Cause.DISCARDED, "It is copied anew"));
+        row.store(
+                leftOut(
+                        isPacked() ? LeftOut.Cause.PACKED : LeftOut.Cause.DISCARDED,
+                        "It is copied anew"));
         names.forget(account);
         new LogCopy(node, primary, account, true, this).remove();
         node.rows().setRescued(account, Optional.empty());
@@ -410,6 +436,7 @@ final class AccountTurn implements LogCopy.Watcher {
         if (there.standing() == Primary.Standing.DELETED) {
             node.here().entry(account).ifPresent(names::delete);
             there.record()
+                    .filter(it -> !it.isErased() || !node.here().has(account))
                     .ifPresent(it ->
                             names.writeDeleted(
                                     it.entry(),
@@ -435,6 +462,19 @@ final class AccountTurn implements LogCopy.Watcher {
         }
     }
 
+    /**
+     * A legal hold can interrupt a sweep. Then the primary's past names deleted contents for as
+     * long as the hold lasts.
+     */
+    private boolean mayBeSwept(EmailId email) {
+        if (presentThere.isEmpty() && isUnderHold()) {
+            AccountState state =
+                    node.owners().shipped(account).stateOf(primary.snapshot(account, true));
+            presentThere = Optional.of(NewContents.of(state));
+        }
+        return presentThere.filter(it -> !it.contains(email.value())).isPresent();
+    }
+
     private String lacks() {
         return "It lacks %s messages that the primary cannot read: run 'culver account verify --content' there"
                 .formatted(missing.size());
@@ -442,7 +482,7 @@ final class AccountTurn implements LogCopy.Watcher {
 
     @Override
     public void missing(EmailId email) {
-        if (isErased) {
+        if (isErased || mayBeSwept(email)) {
             return;
         }
         if (missing.size() >= SiteLimits.MISSING) {

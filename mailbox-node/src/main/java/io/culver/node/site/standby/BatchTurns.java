@@ -10,9 +10,11 @@ import io.culver.model.EntryHash;
 import io.culver.model.EntryId;
 import io.culver.model.ModSeq;
 import io.culver.node.site.link.Primary;
+import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.Together;
 import io.culver.node.site.store.Completeness;
+import io.culver.node.site.store.HoldRows;
 import io.culver.node.site.store.LeftOut;
 import io.culver.node.transfer.move.AccountPart;
 import java.time.Duration;
@@ -173,6 +175,9 @@ final class BatchTurns {
         try {
             StandbyWork.FOLLOWING.run(() -> new RecordCopy(node).fetch(primary, row.key()));
         } catch (RuntimeException failure) {
+            if (HoldRows.isSecret(row.key())) {
+                return postpone(row.key(), LeftOutRows.reason(failure));
+            }
             next =
                     Optional.of(
                             LeftOut.of(
@@ -183,6 +188,18 @@ final class BatchTurns {
                                     row.complete()));
         }
         return row.end(next, Optional.of(ModSeq.ZERO));
+    }
+
+    /**
+     * A legal hold is never left out: that would name it, and let the time advance by which the
+     * standby sweeps.
+     */
+    private static Assignment.Outcome postpone(RecordKey key, String reason) {
+        log.atWarn()
+                .addKeyValue("name", key.toString())
+                .addKeyValue("reason", reason)
+                .log("Record of a legal hold not fetched; the time of completeness waits for it");
+        return Assignment.Outcome.unconfirmed(key, Assignment.Ending.BEHIND);
     }
 
     /**

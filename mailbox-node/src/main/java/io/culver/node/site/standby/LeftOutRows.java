@@ -134,8 +134,8 @@ final class LeftOutRows {
         if (current.equals(seen) || current.isEmpty()) {
             return next;
         }
-        boolean isDiscarded = current.get().cause() == LeftOut.Cause.DISCARDED;
-        return next.isEmpty() || isDiscarded ? current : next;
+
+        return next.isEmpty() || current.get().isGivenUp() ? current : next;
     }
 
     private static void warnOfNewTrouble(Optional<LeftOut> seen, LeftOut next) {

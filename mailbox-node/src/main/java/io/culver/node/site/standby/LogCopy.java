@@ -6,6 +6,7 @@ import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.ingest.ArrivingReplies;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.owner.LogFollower;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
@@ -98,7 +99,8 @@ public record LogCopy(
         return new ArrivingReplies(node.store().messages(), account);
     }
 
-    void fetch(List<EmailId> emails) {
+    /** Fetches those of these contents that this site lacks. */
+    public void fetch(List<EmailId> emails) {
         fetch(emails, replies());
     }
 
@@ -147,12 +149,17 @@ public record LogCopy(
         }
     }
 
-    /** Deletes the log with all contents. */
+    /**
+     * Deletes the log with all contents, also under legal hold: then it must be packed, or an
+     * unfinished copy, or without mail.
+     */
     public void remove() {
         if (log().head(account).isPresent()) {
             node.owners().statuses().close(account);
         }
-        node.owners().retention().remove(account, () -> node.pause(Duration.ZERO));
+        Runnable pause = () -> node.pause(Duration.ZERO);
+        DeletionGuard.whileCopyingAnew(
+                account, () -> node.owners().retention().remove(account, pause));
     }
 
     /**

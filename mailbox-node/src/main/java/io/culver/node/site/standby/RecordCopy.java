@@ -57,7 +57,10 @@ public record RecordCopy(StandbyNode node) {
         if (key.kind() == RecordKey.Kind.REGISTRY) {
             Function<Octets, Registry.Row> row =
                     it -> new Registry.Row(key.section(), key.name(), it);
-            require(before.equals(next) || swap(before.map(row), next.map(row)));
+            if (!before.equals(next)) {
+                new ShippedHolds(node).beforeWriting(key, before, next);
+                require(swap(before.map(row), next.map(row)));
+            }
             var _ =
                     next.filter(_ ->
                                     key.section().startsWith("receiver")

@@ -50,10 +50,10 @@ public final class ReinitWalk {
     public ReinitWalk(StandbyNode node, AllAccounts all) {
         this.node = node;
         this.all = all;
-        discarding = all.jobs().offer(job("site-reinit", SiteLimits.AT_ONCE, (_, _) -> {}));
+        discarding = all.jobs().offer(job("site-reinit", SiteLimits.AT_ONCE, Optional.empty()));
     }
 
-    private AccountJob job(String name, int atOnce, Keeper keeper) {
+    private AccountJob job(String name, int atOnce, Optional<Keeper> keeper) {
         return new AccountJob(
                 name, AccountJob.Kind.STORE, atOnce, (order, out) -> visit(order, keeper, out));
     }
@@ -63,23 +63,26 @@ public final class ReinitWalk {
      *
      * @param keeper if present, all jobs run on this node, which has the directory for the packs
      * @param discarded gets the number of further accounts, which may be zero
+     * @return false if it has skipped accounts under legal hold, as there is no keeper
      */
-    public void run(Optional<Keeper> keeper, LongConsumer discarded) {
+    public boolean run(Optional<Keeper> keeper, LongConsumer discarded) {
         int epoch = node.rows().completeness().epoch();
         Optional<String> after =
                 node.rows().reinit().filter(it -> it.epoch() == epoch).map(SiteRows.Reinit::after);
         AccountJob job =
-                keeper.map(it -> job("site-reinit-keep", SiteLimits.SNAPSHOTS, it))
+                keeper.map(_ -> job("site-reinit-keep", SiteLimits.SNAPSHOTS, keeper))
                         .orElse(discarding);
-        all.walk(
-                job, "", new WalkPosition(Optional.empty(), after), new Listener(epoch, discarded));
+        var listener = new Listener(epoch, discarded);
+        all.walk(job, "", new WalkPosition(Optional.empty(), after), listener);
         node.rows().setReinit(Optional.empty());
+        return !listener.hasSkipped;
     }
 
     private final class Listener implements WalkListener {
         private final int epoch;
         private final LongConsumer discarded;
         private long visited;
+        private boolean hasSkipped;
 
         Listener(int epoch, LongConsumer discarded) {
             this.epoch = epoch;
@@ -97,8 +100,9 @@ public final class ReinitWalk {
          */
         @Override
         public void ended(LoginName account, News totals, WalkPosition position) {
+            hasSkipped |= totals.count(1) > 0;
             boolean isDue = ++visited % SAVED_EVERY == 0;
-            if (isDue) {
+            if (isDue && !hasSkipped) {
                 node.rows()
                         .setReinit(position.inSlices().map(it -> new SiteRows.Reinit(epoch, it)));
             }
@@ -108,18 +112,20 @@ public final class ReinitWalk {
         }
     }
 
-    private void visit(JobOrder order, Keeper keeper, Consumer<News> out) {
+    private void visit(JobOrder order, Optional<Keeper> keeper, Consumer<News> out) {
         requireFollowing();
         RecordKey key = RecordKey.of(order.account());
         Optional<LeftOut> row = node.rows().leftOut(key);
         if (!row.map(LeftOut::waitsForReinit).orElseGet(() -> cannotBeFollowed(key))) {
             return;
         }
-        keeper.keep(key.id(), () -> out.accept(News.NONE));
-        new StandbyCommands(node)
-                .discard(
-                        LeftOut.of(
-                                key, order.login(), LeftOut.Cause.DISCARDED, "", Optional.empty()));
+        keeper.ifPresent(it -> it.keep(key.id(), () -> out.accept(News.NONE)));
+        LeftOut account =
+                LeftOut.of(key, order.login(), LeftOut.Cause.DISCARDED, "", Optional.empty());
+        if (!new StandbyCommands(node).discard(account, keeper.isPresent())) {
+            out.accept(News.counted(0, 1));
+            return;
+        }
         out.accept(News.counted(1));
         // Waiting bounds the rows that each pass reads, and the accounts that are without a copy.
         for (int i = 0;

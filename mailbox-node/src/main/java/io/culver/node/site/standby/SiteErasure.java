@@ -24,8 +24,11 @@ import java.util.stream.Collectors;
 /**
  * Deletes all that a site keeps of one deleted account. That can be the last copy, so it refuses in
  * any doubt.
+ *
+ * @param knowsOfHolds whether the caller may learn of legal holds. For others, an account under
+ *     hold is hidden, and erased after the hold
  */
-public record SiteErasure(StandbyNode node) {
+public record SiteErasure(StandbyNode node, boolean knowsOfHolds) {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int NAMED = 20;
     private static final String FIRST = "first run 'culver account delete --now' at the primary";
@@ -53,11 +56,20 @@ public record SiteErasure(StandbyNode node) {
         }
         Deletion chosen = choose(login, id);
         AccountId account = chosen.entry().account();
+        if (knowsOfHolds && isUnderHold(chosen)) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "The account is under legal hold, or this site still waits 30 days after the release");
+        }
         if (!site.serves()) {
             requireErasedAtPrimary(account);
         }
         StandbyWork.REMOVING.run(() -> remove(chosen));
         return account;
+    }
+
+    private boolean isUnderHold(Deletion deletion) {
+        return node.owners().guard().keeps(deletion.entry().account());
     }
 
     private void awaitPass(LoginName login) {
@@ -92,6 +104,7 @@ public record SiteErasure(StandbyNode node) {
                         found.add(it);
                     }
                 });
+        found.removeIf(it -> !knowsOfHolds && it.isErased() && isUnderHold(it));
         if (found.isEmpty()) {
             throw new MailException(
                     MailError.NO_SUCH_ACCOUNT, "No deleted account has this name: " + FIRST);
@@ -143,11 +156,15 @@ public record SiteErasure(StandbyNode node) {
     /** Sweeping completes it after a failure. */
     private void remove(Deletion deletion) {
         AccountId account = deletion.entry().account();
-        directory().putDeletion(new Deletion(deletion.entry(), Instant.EPOCH));
+        // Not yet Deletion.erased, which under a legal hold means that nothing is left to do.
+        var due = new Deletion(deletion.entry(), Instant.EPOCH.plusMillis(1));
+        directory().putDeletion(due);
         if (node.store().accountLog().head(account).isPresent()) {
             node.owners().statuses().close(account);
         }
-        node.owners().retention().removeContents(account);
-        node.core().removal().remove(deletion, () -> {});
+        if (!isUnderHold(due)) {
+            node.owners().retention().removeContents(account);
+        }
+        node.core().removal().remove(due, () -> {});
     }
 }

@@ -310,15 +310,21 @@ public record StandbyCommands(StandbyNode node) {
 
     /**
      * The next pass deletes the standby's copy of an account with its history, and copies it anew.
+     * Returns false, and changes nothing, if it is under legal hold and not packed.
      */
-    public void discard(LeftOut account) {
+    public boolean discard(LeftOut account, boolean isPacked) {
+        boolean isUnderHold = node.owners().guard().keeps(account.key().id());
+        if (isUnderHold && !isPacked) {
+            return false;
+        }
         LeftOut discarded =
                 LeftOut.of(
                         account.key(),
                         account.account(),
-                        LeftOut.Cause.DISCARDED,
+                        isUnderHold ? LeftOut.Cause.PACKED : LeftOut.Cause.DISCARDED,
                         "It is copied anew",
                         Optional.empty());
         var _ = node.rows().updateLeftOut(account.key(), _ -> Optional.of(discarded));
+        return true;
     }
 }

@@ -1,6 +1,7 @@
 package io.culver.node.site.standby;
 
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.SiteLimits;
@@ -154,6 +155,7 @@ public final class StandbyPass {
         Map<Integer, String> seen =
                 parts.stream().collect(Collectors.toMap(it -> it, changes.passes()::get));
         Duration ahead = Duration.between(timeOf(changes), begun);
+        boolean obeysHolds = node.core().node().peers().before(Release.V0_5).isEmpty();
         int from = 0;
         do {
             int to = Math.min(stored.size(), from + SiteLimits.PER_CALL);
@@ -163,7 +165,8 @@ public final class StandbyPass {
                             id,
                             stored.subList(from, to),
                             after.time().map(it -> Duration.between(it, node.now()).minus(ahead)),
-                            after.leftOut()));
+                            after.leftOut(),
+                            obeysHolds));
             from = to;
         } while (from < stored.size());
     }

@@ -31,7 +31,10 @@ public record LeftOut(
         /** The same, and the primary has another log. */
         FORKED,
         /** An operator has given up the standby's copy. */
-        DISCARDED
+        DISCARDED,
+
+        /** The same under legal hold, after the copy was packed. */
+        PACKED
     }
 
     public static LeftOut of(
@@ -49,7 +52,12 @@ public record LeftOut(
 
     /** Whether it is a copy that only needs time. */
     public boolean isUnderWay() {
-        return cause == Cause.UNFINISHED || cause == Cause.DISCARDED;
+        return cause == Cause.UNFINISHED || isGivenUp();
+    }
+
+    /** Whether the next pass replaces the standby's copy. */
+    public boolean isGivenUp() {
+        return cause == Cause.DISCARDED || cause == Cause.PACKED;
     }
 
     /** Whether only an operator's decision ends it. */

@@ -63,6 +63,25 @@ public record SiteRecords(
                 .map(it -> record(it.entry(), Optional.of(it.time())));
     }
 
+    /**
+     * The same, or the {@linkplain AccountRecord#isErased erased} record of an account that only a
+     * legal hold keeps.
+     */
+    public Optional<AccountRecord> kept(AccountId account) {
+        return record(account).or(() -> erased(account));
+    }
+
+    private Optional<AccountRecord> erased(AccountId account) {
+        return accounts()
+                .directory()
+                .findDeletion(account)
+                .filter(_ -> owners.guard().keeps(account))
+                .map(it ->
+                        record(it.entry(), Optional.of(Instant.EPOCH))
+                                .withCredentials(List.of())
+                                .withUidls(List.of()));
+    }
+
     public AccountRecord record(DirectoryEntry entry, Optional<Instant> deleted) {
         return new AccountRecords(store(), accounts()).read(entry).deletedAt(deleted);
     }
@@ -123,9 +142,30 @@ public record SiteRecords(
         }
     }
 
+    /**
+     * The summary of a deleted account under legal hold. Each site erases its record at a time of
+     * its own, so only the logs are compared.
+     */
+    public Optional<Primary.Summary> ofClosedLog(RecordKey key) {
+        return Optional.of(key)
+                .filter(RecordKey::isAccount)
+                .flatMap(it -> store().accountLog().head(it.id()))
+                .filter(Head::isClosed)
+                .map(it ->
+                        it.predecessor(key.id())
+                                .value()
+                                .toString()
+                                .getBytes(StandardCharsets.US_ASCII))
+                .map(it -> new Primary.Summary(key, Octets.wrap(it), false));
+    }
+
     private Primary.Summary summary(AccountId account) {
         Optional<Head> head = store().accountLog().head(account);
-        Optional<AccountRecord> record = record(account);
+        Optional<AccountRecord> record = kept(account);
+        if (record.flatMap(AccountRecord::deleted).isPresent() && owners.guard().keeps(account)) {
+            RecordKey key = RecordKey.of(account);
+            return ofClosedLog(key).orElse(Primary.Summary.absent(key));
+        }
         return head.isEmpty() || head.get().isFollowing() || record.isEmpty()
                 ? Primary.Summary.absent(RecordKey.of(account))
                 : new Primary.Summary(

@@ -41,16 +41,22 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
      * @param time when the confirmation arrived
      * @param complete the standby's time of completeness, by the primary's clock
      * @param leftOut how many accounts and records the standby leaves out
+     * @param obeysHolds whether all its nodes obey legal holds
      */
     public record StandbyReport(
-            List<String> passes, Instant time, Optional<Instant> complete, long leftOut) {
+            List<String> passes,
+            Instant time,
+            Optional<Instant> complete,
+            long leftOut,
+            boolean obeysHolds) {
         /** Of a standby that has confirmed no pass yet. */
         public static final StandbyReport NONE =
                 new StandbyReport(
                         Collections.nCopies(SiteLimits.PARTS, "none"),
                         Instant.EPOCH,
                         Optional.empty(),
-                        0);
+                        0,
+                        false);
     }
 
     /**
