@@ -11,16 +11,28 @@ import java.util.List;
  * @param bases older checkpoints, oldest first
  * @param archives of entries, oldest first, without a gap up to the log's floor
  * @param swept contents that were expunged up to this change have been deleted
- * @param lost the value of {@code swept} after the last sweep that may have deleted mail
+ * @param hidden what {@code swept} would be without a legal hold. The past up to this change is
+ *     shown as if it were swept
+ * @param lost the value of {@code hidden} after the last sweep that may have deleted mail
  */
 public record RetainedPast(
-        List<BaseCheckpoint> bases, List<Archive> archives, ModSeq swept, ModSeq lost) {
+        List<BaseCheckpoint> bases,
+        List<Archive> archives,
+        ModSeq swept,
+        ModSeq hidden,
+        ModSeq lost) {
     public static final RetainedPast NOTHING =
             new RetainedPast(List.of(), List.of(), ModSeq.ZERO, ModSeq.ZERO);
 
     public RetainedPast {
         bases = List.copyOf(bases);
         archives = List.copyOf(archives);
+    }
+
+    /** A past of which no legal hold keeps anything. */
+    public RetainedPast(
+            List<BaseCheckpoint> bases, List<Archive> archives, ModSeq swept, ModSeq lost) {
+        this(bases, archives, swept, swept, lost);
     }
 
     /**

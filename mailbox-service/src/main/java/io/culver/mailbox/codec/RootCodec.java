@@ -78,8 +78,10 @@ public final class RootCodec {
         root.retained().bases().forEach(it -> message.addBases(encode(it)));
         root.retained().archives().forEach(it -> message.addArchives(encode(it)));
         message.setSweptSeq(root.retained().swept().value());
+        message.setHiddenChanges(
+                root.retained().hidden().value() - root.retained().swept().value());
         message.setSweptWithoutLoss(
-                root.retained().swept().value() - root.retained().lost().value());
+                root.retained().hidden().value() - root.retained().lost().value());
         root.hash().ifPresent(it -> message.setHash(IdCodec.encode(it.value())));
         root.previous()
                 .ifPresent(it ->
@@ -177,11 +179,17 @@ public final class RootCodec {
                 message.getDeltasList().stream().map(RootCodec::delta).toList(),
                 superseded(message),
                 message.getHistoryOctets(),
-                new RetainedPast(
-                        message.getBasesList().stream().map(RootCodec::base).toList(),
-                        message.getArchivesList().stream().map(RootCodec::archive).toList(),
-                        NumberCodec.modSeq(message.getSweptSeq()),
-                        NumberCodec.modSeq(message.getSweptSeq() - message.getSweptWithoutLoss())));
+                retained(message));
+    }
+
+    private static RetainedPast retained(CheckpointProto.Root message) {
+        long hidden = message.getSweptSeq() + message.getHiddenChanges();
+        return new RetainedPast(
+                message.getBasesList().stream().map(RootCodec::base).toList(),
+                message.getArchivesList().stream().map(RootCodec::archive).toList(),
+                NumberCodec.modSeq(message.getSweptSeq()),
+                NumberCodec.modSeq(hidden),
+                NumberCodec.modSeq(hidden - message.getSweptWithoutLoss()));
     }
 
     private static Superseded superseded(CheckpointProto.Root message) {

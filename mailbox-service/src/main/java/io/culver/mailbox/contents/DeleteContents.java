@@ -50,6 +50,16 @@ public final class DeleteContents implements ContentDeleter {
         return deletePages(account, emails, new SweptReplies(metas, account, present)::unlink);
     }
 
+    @Override
+    public void unlink(AccountId account, List<EmailId> emails, AccountState present) {
+        var replies = new SweptReplies(metas, account, present);
+        for (int from = 0; from < emails.size(); ) {
+            MetaPage page = metas.get(account, emails.subList(from, emails.size()));
+            replies.unlink(page);
+            from += page.covered();
+        }
+    }
+
     private int deletePages(
             AccountId account, List<EmailId> emails, Consumer<MetaPage> beforeEach) {
         int deleted = 0;

@@ -70,14 +70,15 @@ public final class AccountLosses {
     }
 
     /**
-     * The contents that are not swept: those in mailboxes, and those that can be restored. Replays
-     * the retained past. Can fail with {@code NO_SUCH_ACCOUNT}.
+     * The contents that are neither swept nor hidden: those in mailboxes, and those that can be
+     * restored. Replays the retained past. Can fail with {@code NO_SUCH_ACCOUNT}.
      */
     public NewContents kept(AccountId account) {
         Head head = damaged.requireHead(account);
         var kept = new KeptContents();
         var past = new PastReader(account, environment, head);
-        AccountState now = damaged.watch(account, head, () -> past.replay(Optional.empty(), kept));
+        AccountState now =
+                damaged.watch(account, head, () -> past.replayShown(Optional.empty(), kept));
         kept.emails.or(NewContents.of(now));
         return new NewContents(true, kept.emails, head.seq(), head.hash());
     }

@@ -221,9 +221,15 @@ final class AccountVerifier {
         return !page.isEmpty();
     }
 
+    /** The number of older entries would reveal a legal hold. */
+    private boolean isCounted(ModSeq seq) {
+        return seq.isAfter(head.floor())
+                || installed.filter(it -> seq.isAfter(it.stored().retained().hidden())).isPresent();
+    }
+
     private void verifyEntry(ModSeq seq, Octets stored) {
         String name = "entry " + seq.value() + ": ";
-        entries++;
+        entries += isCounted(seq) ? 1 : 0;
         reportIf(!seq.equals(after(last)), name + "does not have the number after " + last.value());
         last = seq;
         try {

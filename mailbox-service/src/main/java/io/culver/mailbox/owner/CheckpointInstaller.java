@@ -76,22 +76,26 @@ final class CheckpointInstaller {
 
     /**
      * The same, but sweeps up to the present, whatever the retention. Returns false if it must be
-     * repeated. Under legal hold, it writes an ordinary checkpoint.
+     * repeated. Under legal hold, it only hides the past.
      */
     boolean installWithoutPast(LoadedAccount now) {
         Head head = timeline.head();
         if (!head.checkpoint().equals(now.head().checkpoint()) || !head.isOpen()) {
             return false;
         }
-        if (environment.guard().keeps(account)) {
-            install(now);
-            return true;
-        }
         InstalledCheckpoint before = installedAt(now.head());
-        new Sweeper(account, environment, environment.retention(account))
-                .sweepExpunged(head, before.retained().swept(), now.seq());
-        install(now, before, RetentionPlan.of(before, now.seq(), now.seq(), Duration.ZERO, false));
-        return !now.seq().isAfter(lastKnown.retained().swept());
+        var sweeper = new Sweeper(account, environment, environment.retention(account));
+        ModSeq swept = now.seq();
+        if (environment.guard().keeps(account)) {
+            swept = sweeper.hide(head, before.retained(), now.seq()).upTo();
+        } else {
+            sweeper.sweepExpunged(head, before.retained().swept(), now.seq());
+        }
+        // The new checkpoint will be a base, so the one before need not.
+        RetentionPlan plan =
+                RetentionPlan.of(before, now.seq(), swept, RetentionLimits.LEAST_AGE, false);
+        install(now, before, plan.hiding(now.seq()));
+        return !now.seq().isAfter(lastKnown.retained().hidden());
     }
 
     private void install(LoadedAccount now, InstalledCheckpoint before, RetentionPlan planned) {
@@ -138,7 +142,9 @@ final class CheckpointInstaller {
                 swept.isComplete()
                         && before.retained().archives().size() > RetentionLimits.ARCHIVES
                         && environment.guard().allowsSweeping(account);
-        RetentionPlan plan = RetentionPlan.of(before, next, swept.upTo(), interval, makesRoom);
+        RetentionPlan plan =
+                RetentionPlan.of(before, next, swept.upTo(), interval, makesRoom)
+                        .hiding(swept.hidden());
         return swept.hasLostMail() ? plan : plan.withoutLossSince(before);
     }
 

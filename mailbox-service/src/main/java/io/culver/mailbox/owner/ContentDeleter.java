@@ -13,6 +13,9 @@ public interface ContentDeleter {
     /** The same, with the links to their threads that no message of the present state needs. */
     int sweep(AccountId account, List<EmailId> emails, AccountState present);
 
+    /** Deletes only these links. */
+    void unlink(AccountId account, List<EmailId> emails, AccountState present);
+
     /** Deletes chunks without a meta, which an interrupted upload may have left. */
     void deleteWithoutMeta(AccountId account, List<EmailId> emails);
 

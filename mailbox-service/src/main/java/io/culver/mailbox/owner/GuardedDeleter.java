@@ -43,4 +43,9 @@ record GuardedDeleter(ContentDeleter all, DeletionGuard guard) implements Conten
     public boolean isAny(AccountId account, List<EmailId> emails) {
         return all.isAny(account, emails);
     }
+
+    @Override
+    public void unlink(AccountId account, List<EmailId> emails, AccountState present) {
+        all.unlink(account, emails, present); // links are no mail
+    }
 }

@@ -95,23 +95,34 @@ final class PastReader {
      *     it did not stop
      */
     AccountState replay(Optional<Instant> since, PastVisitor visitor) {
+        InstalledCheckpoint now = installed();
+        Optional<Checkpoint> base = since.isPresent() ? base(now, since.get()) : oldest(now);
+        return finish(now, new Replay(read(base), now.retained().swept(), since, visitor));
+    }
+
+    /** As {@link #replay}, but without what only a legal hold keeps. */
+    AccountState replayShown(Optional<Instant> since, PastVisitor visitor) {
         return replayAfter(Instant.MIN, since, visitor);
     }
 
     /**
-     * As {@link #replay}, but hides the entries up to {@code begin} as if they were swept, and
-     * reads no more of them than it must.
+     * As {@link #replayShown}, but also hides the entries up to {@code begin} as if they were
+     * swept, and reads no more of them than it must.
      */
     AccountState replayAfter(Instant begin, Optional<Instant> since, PastVisitor visitor) {
         InstalledCheckpoint now = installed();
-        Optional<Checkpoint> base =
-                since.isPresent()
-                        ? base(now, since.get())
-                        : newest(now, begin).or(() -> oldest(now));
-        CheckpointReader.Read from =
-                base.map(checkpoints::read).orElse(CheckpointReader.Read.NOTHING);
-        var shown = new ShownEntries(begin, visitor);
-        Replay done = run(now, new Replay(from, now.retained().swept(), since, shown));
+        ModSeq hidden = now.retained().hidden();
+        ModSeq skipped = later(hidden, newest(now, begin).map(Checkpoint::seq).orElse(hidden));
+        Optional<Checkpoint> base = since.isPresent() ? base(now, since.get()) : base(now, skipped);
+        return finish(now, new Replay(read(base), hidden, since, new ShownEntries(begin, visitor)));
+    }
+
+    private CheckpointReader.Read read(Optional<Checkpoint> base) {
+        return base.map(checkpoints::read).orElse(CheckpointReader.Read.NOTHING);
+    }
+
+    private AccountState finish(InstalledCheckpoint now, Replay replay) {
+        Replay done = run(now, replay);
         return done.skimmed.settle(done.state);
     }
 
@@ -127,15 +138,15 @@ final class PastReader {
         // What follows the checkpoint is neither archived nor swept.
         boolean isRecent = kept.filter(it -> !checkpointed.isAfter(it.state().seq())).isPresent();
         InstalledCheckpoint now = isRecent ? InstalledCheckpoint.NOTHING : installed();
+        ModSeq hidden = now.retained().hidden();
         Optional<CheckpointReader.Read> start =
-                kept.filter(it -> !first(now).isAfter(it.state().seq().next()));
+                kept.filter(it -> !first(now).isAfter(it.state().seq().next()))
+                        .filter(it -> !hidden.isAfter(it.state().seq()));
         boolean isOutline = start.isPresent() && usable.orElseThrow().isOutline();
-        CheckpointReader.Read from =
-                start.or(() -> base(now, known).map(checkpoints::read))
-                        .orElse(CheckpointReader.Read.NOTHING);
+        CheckpointReader.Read from = start.orElseGet(() -> read(base(now, later(known, hidden))));
         PastVisitor unknown =
                 (before, seq, entry) -> !seq.isAfter(known) || visitor.visit(before, seq, entry);
-        var replay = new Replay(from, now.retained().swept(), Optional.empty(), unknown);
+        var replay = new Replay(from, hidden, Optional.empty(), unknown);
         replay.isOutline = isOutline;
         ModSeq reached;
         try {

@@ -22,6 +22,7 @@ import java.util.Set;
  * that follow.
  *
  * @param swept contents that were expunged up to this change have been deleted
+ * @param hidden as in {@link RetainedPast}
  * @param lost as in {@link RetainedPast}
  * @param freed objects that are not needed once the checkpoint is installed
  */
@@ -29,6 +30,7 @@ record RetentionPlan(
         List<BaseCheckpoint> bases,
         List<Archive> archives,
         ModSeq swept,
+        ModSeq hidden,
         ModSeq lost,
         List<ObjectId> freed) {
     /** A plan whose sweep may have deleted mail. */
@@ -37,7 +39,7 @@ record RetentionPlan(
             List<Archive> archives,
             ModSeq swept,
             List<ObjectId> freed) {
-        this(bases, archives, swept, swept, freed);
+        this(bases, archives, swept, swept, swept, freed);
     }
 
     /**
@@ -59,11 +61,14 @@ record RetentionPlan(
             return nothing(before, swept);
         }
         List<BaseCheckpoint> bases = new ArrayList<>(before.retained().bases());
-        asPast(before).filter(it -> isDue(it, bases, interval)).ifPresent(bases::add);
+        ModSeq hidden = before.retained().hidden();
+        asPast(before)
+                .filter(it -> isDue(it, bases, interval) || isFirstShown(it, bases, hidden))
+                .ifPresent(bases::add);
         List<Archive> archives = before.retained().archives();
         int first = firstKept(bases, makesRoom ? archives : List.of(), swept);
         if (first < 0) {
-            return new RetentionPlan(bases, archives, swept, List.of());
+            return new RetentionPlan(bases, archives, swept, List.of()).hiding(hidden);
         }
         List<ObjectId> freed = new ArrayList<>();
         bases.subList(0, first).forEach(it -> freed.addAll(it.objects()));
@@ -76,7 +81,8 @@ record RetentionPlan(
             }
         }
         return new RetentionPlan(
-                List.copyOf(bases.subList(first, bases.size())), kept, swept, freed);
+                        List.copyOf(bases.subList(first, bases.size())), kept, swept, freed)
+                .hiding(hidden);
     }
 
     /** Everything is past its retention: only the new checkpoint is kept. */
@@ -93,6 +99,12 @@ record RetentionPlan(
                         stored.time()
                                 .map(time ->
                                         new BaseCheckpoint(it.seq(), time, it.root(), List.of())));
+    }
+
+    /** Whether no base would be left without a legal hold. */
+    private static boolean isFirstShown(
+            BaseCheckpoint next, List<BaseCheckpoint> bases, ModSeq hidden) {
+        return next.seq().equals(hidden) && hidden.isAfter(bases.getLast().seq());
     }
 
     private static boolean isDue(
@@ -116,9 +128,16 @@ record RetentionPlan(
         return first;
     }
 
+    /** This plan, if the past up to this change is hidden, maybe with mail. */
+    RetentionPlan hiding(ModSeq upTo) {
+        return upTo.isAfter(hidden)
+                ? new RetentionPlan(bases, archives, swept, upTo, upTo, freed)
+                : this;
+    }
+
     /** This plan, if no mail was deleted since {@code before}. */
     RetentionPlan withoutLossSince(InstalledCheckpoint before) {
-        return new RetentionPlan(bases, archives, swept, before.retained().lost(), freed);
+        return new RetentionPlan(bases, archives, swept, hidden, before.retained().lost(), freed);
     }
 
     /** Whether this plan drops more of the past than {@code before} did. */
@@ -130,7 +149,7 @@ record RetentionPlan(
     RetentionPlan with(List<Archive> others, List<ObjectId> merged) {
         List<ObjectId> all = new ArrayList<>(freed);
         all.addAll(merged);
-        return new RetentionPlan(bases, others, swept, lost, all);
+        return new RetentionPlan(bases, others, swept, hidden, lost, all);
     }
 
     /**
@@ -144,7 +163,7 @@ record RetentionPlan(
         if (bases.isEmpty()) {
             List<ObjectId> all = new ArrayList<>(freed);
             all.addAll(unused);
-            return new RetentionPlan(bases, archives, swept, lost, all);
+            return new RetentionPlan(bases, archives, swept, hidden, lost, all);
         }
         Map<ObjectId, ModSeq> written = new HashMap<>();
         for (CheckpointRoot.Bundle it : before.bundles()) {
@@ -164,10 +183,10 @@ record RetentionPlan(
         after.set(
                 bases.size() - 1,
                 new BaseCheckpoint(newest.seq(), newest.time(), newest.root(), held));
-        return new RetentionPlan(after, archives, swept, lost, all);
+        return new RetentionPlan(after, archives, swept, hidden, lost, all);
     }
 
     RetainedPast retained() {
-        return new RetainedPast(bases, archives, swept, lost);
+        return new RetainedPast(bases, archives, swept, hidden, lost);
     }
 }

@@ -160,8 +160,8 @@ public final class ShippedLog {
     public AccountState at(Instant time) {
         Instant now = environment.clock().instant();
         new KeptPast(environment.retention(account).begin(now), now).require(time);
-        return past(
-                it -> it.replay(Optional.of(time), (_, _, entry) -> !entry.time().isAfter(time)));
+        return past(it ->
+                it.replayShown(Optional.of(time), (_, _, entry) -> !entry.time().isAfter(time)));
     }
 
     /** Encodes a retained state of this account. */

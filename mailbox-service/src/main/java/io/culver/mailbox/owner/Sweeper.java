@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 import org.roaringbitmap.longlong.LongIterator;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 import org.slf4j.Logger;
@@ -52,12 +53,13 @@ final class Sweeper {
      * The result of a sweep.
      *
      * @param upTo the change up to which the past need not be kept any more
-     * @param hasLostMail whether messages were deleted, also by an earlier attempt
+     * @param hidden a later change if a legal hold keeps the past up to it
+     * @param hasLostMail whether messages were deleted or hidden, also by an earlier attempt
      * @param isComplete whether all is deleted that is past the retention
      */
-    record Swept(ModSeq upTo, boolean hasLostMail, boolean isComplete) {
+    record Swept(ModSeq upTo, ModSeq hidden, boolean hasLostMail, boolean isComplete) {
         static Swept postponed(ModSeq before) {
-            return new Swept(before, false, false);
+            return new Swept(before, before, false, false);
         }
     }
 
@@ -74,11 +76,14 @@ final class Sweeper {
         try {
             ModSeq end = end(head, stored);
             if (!end.isAfter(swept)) {
-                return new Swept(end, false, true);
+                return new Swept(end, end, false, true);
             }
-            return environment.guard().allowsSweeping(account)
-                    ? environment.metrics().timeSweep(() -> sweep(head, swept, end))
-                    : Swept.postponed(swept);
+            if (environment.guard().isPaused()) {
+                return Swept.postponed(swept);
+            }
+            return environment.guard().keeps(account)
+                    ? hide(head, stored.retained(), end)
+                    : environment.metrics().timeSweep(() -> sweep(head, swept, end));
         } catch (RuntimeException failure) {
             if (failure instanceof MailException it && it.error() == MailError.CORRUPTION) {
                 throw failure; // a checkpoint must not drop what is needed for the repair
@@ -90,6 +95,28 @@ final class Sweeper {
             environment.metrics().sweepFailed();
             return Swept.postponed(swept);
         }
+    }
+
+    /**
+     * Instead of a sweep under legal hold: does all that users could notice, and deletes no mail.
+     * Otherwise a reply would still find the thread of a message that should be gone.
+     */
+    Swept hide(Head head, RetainedPast past, ModSeq end) {
+        if (!end.isAfter(past.hidden())) {
+            return Swept.postponed(past.swept());
+        }
+        var gone = new SweptContents(past.hidden(), end);
+        gone.finish(new PastReader(account, environment, head).replayShown(Optional.empty(), gone));
+        gone.emails.andNot(gone.unused);
+        // The newest ones, as they get the replies.
+        gone.emails
+                .reverseStream()
+                .limit(RetentionLimits.SWEPT_CONTENTS)
+                .mapToObj(EmailId::new)
+                .gather(Gatherers.windowFixed(RetentionLimits.SWEPT_AT_ONCE))
+                .forEach(some ->
+                        environment.contents().unlink(account, some.reversed(), gone.present));
+        return new Swept(past.swept(), end, !gone.emails.isEmpty(), false);
     }
 
     /**
@@ -119,8 +146,10 @@ final class Sweeper {
      * an account that only gets mail may have none for months.
      */
     boolean isDue(Head head, InstalledCheckpoint stored) {
-        boolean hasExpired = end(head, stored).isAfter(stored.retained().swept());
-        return (hasExpired && environment.guard().allowsSweeping(account))
+        ModSeq end = end(head, stored);
+        DeletionGuard guard = environment.guard();
+        return (end.isAfter(stored.retained().hidden()) && !guard.isPaused())
+                || (end.isAfter(stored.retained().swept()) && guard.allowsSweeping(account))
                 || hasOldTail(head, stored)
                 || hasExpiredObjects(stored.superseded());
     }
@@ -141,12 +170,12 @@ final class Sweeper {
     private Swept sweep(Head head, ModSeq swept, ModSeq end) {
         SweptContents gone = gone(head, swept, end);
         boolean hasMail = gone.emails.getLongCardinality() > gone.unused.getLongCardinality();
-        return delete(gone) ? new Swept(end, hasMail, true) : Swept.postponed(swept);
+        return delete(gone) ? new Swept(end, end, hasMail, true) : Swept.postponed(swept);
     }
 
     private ModSeq end(Head head, InstalledCheckpoint stored) {
         Instant oldest = retention.oldestKept(environment.clock().instant());
-        ModSeq end = stored.retained().swept();
+        ModSeq end = overdue(stored);
         for (RetainedPast.BaseCheckpoint it : stored.retained().bases()) {
             end = it.time().isAfter(oldest) ? end : later(end, it.seq());
         }
@@ -159,6 +188,24 @@ final class Sweeper {
         }
         boolean hasYoungTail = head.seq().isAfter(checkpoint) && lastChange(head).isAfter(oldest);
         return later(end, hasYoungTail ? checkpoint : head.seq());
+    }
+
+    /** What a legal hold has hidden is due, also if the retention has grown since. */
+    private ModSeq overdue(InstalledCheckpoint stored) {
+        RetainedPast past = stored.retained();
+        Instant oldest =
+                environment
+                        .clock()
+                        .instant()
+                        .minus(RetentionLimits.LEAST_AGE)
+                        .minus(RetentionLimits.SWEEP_DELAY);
+        Optional<Instant> time =
+                past.bases().stream()
+                        .filter(it -> !past.hidden().isAfter(it.seq()))
+                        .map(RetainedPast.BaseCheckpoint::time)
+                        .findFirst()
+                        .or(stored::time);
+        return time.filter(oldest::isAfter).isPresent() ? past.hidden() : past.swept();
     }
 
     private static ModSeq later(ModSeq one, ModSeq other) {
@@ -184,11 +231,7 @@ final class Sweeper {
      */
     private SweptContents gone(Head head, ModSeq swept, ModSeq end) {
         SweptContents gone = new SweptContents(swept, end);
-        AccountState now =
-                new PastReader(account, environment, head).replay(Optional.empty(), gone);
-        gone.emails.andNot(NewContents.of(now));
-        gone.unused.and(gone.emails);
-        gone.present = now;
+        gone.finish(new PastReader(account, environment, head).replay(Optional.empty(), gone));
         return gone;
     }
 
@@ -275,6 +318,12 @@ final class Sweeper {
                 emails.addLong(id);
                 unused.addLong(id);
             }
+        }
+
+        void finish(AccountState now) {
+            emails.andNot(NewContents.of(now));
+            unused.and(emails);
+            present = now;
         }
 
         private void appended(NewMessage message) {

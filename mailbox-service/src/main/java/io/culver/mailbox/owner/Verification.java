@@ -9,7 +9,7 @@ import java.util.Optional;
  * The result of verifying an account.
  *
  * @param state as computed from the entries; absent if that was not possible
- * @param entries number of entries read
+ * @param entries number of entries read, without archived ones whose sweep is over
  * @param differences one line each, at most {@link CheckpointLimits#REPORTED_DIFFERENCES}
  * @param hasNewer whether some of the data were written by a newer version, which may explain
  *     differences

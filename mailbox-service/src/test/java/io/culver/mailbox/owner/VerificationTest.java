@@ -228,10 +228,9 @@ class VerificationTest {
         Verification verification = rig.node().verify(OwnerRig.ACCOUNT);
 
         assertEquals(List.of(), verification.differences());
-        RetainedPast kept = retained(rig);
-        long first = kept.archives().getFirst().first().value();
+        long swept = retained(rig).swept().value();
         long last = rig.log().head(OwnerRig.ACCOUNT).orElseThrow().seq().value();
-        assertEquals(last - first + 1, verification.entries());
+        assertEquals(last - swept, verification.entries());
     }
 
     @Test

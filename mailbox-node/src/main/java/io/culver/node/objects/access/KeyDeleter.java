@@ -89,4 +89,9 @@ public final class KeyDeleter implements ContentDeleter {
     public boolean isAny(AccountId account, List<EmailId> emails) {
         return rows.isAny(account, emails);
     }
+
+    @Override
+    public void unlink(AccountId account, List<EmailId> emails, AccountState present) {
+        rows.unlink(account, emails, present);
+    }
 }
