@@ -34,7 +34,7 @@ public record ChangeRetention(
         @Argument(
                         option = "--now",
                         text =
-                                "With 0d, to free a full disk: deletes the history and the deleted mail at once and for good. Not with Cassandra.")
+                                "With 0d, to free a full disk: orders the erasure of the history and the deleted mail. They cannot be restored. Not with Cassandra.")
                 boolean now)
         implements Operation<AccountTopic, ChangeRetention.Retained> {
 

@@ -28,7 +28,7 @@ public record DeleteAccount(
         @Argument(
                         option = "--now",
                         text =
-                                "Deletes its mail at once and for good, also its packs and exports that wait for a download.")
+                                "Orders the erasure of its mail, and of its packs and exports that wait for a download. It cannot be undeleted.")
                 boolean now)
         implements Operation<AccountTopic, Operation.Done> {
 
@@ -61,8 +61,11 @@ public record DeleteAccount(
     @Override
     public void print(Done done, Output out) {
         if (now) {
-            out.line("mail, passwords and login history of %s deleted for good", account);
-            out.line("left for up to eight hours: names of mailboxes, flags, search index");
+            // A legal hold defers the erasure, and the caller must not learn of that.
+            out.line(
+                    "account %s deleted for good; erasure of mail, passwords and login history ordered",
+                    account);
+            out.line("left to the next sweep: names of mailboxes, flags, search index");
             out.line("left to you: backups, log files, and copies that were exported");
             out.note("if you have a standby, also run 'culver site erase' there");
         } else {

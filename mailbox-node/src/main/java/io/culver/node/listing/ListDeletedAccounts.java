@@ -57,6 +57,9 @@ public record ListDeletedAccounts(
         NavigableMap<String, Deletion> newest = new TreeMap<>(Comparator.reverseOrder());
         on.directory()
                 .forEachDeletion(it -> {
+                    if (it.isErased()) {
+                        return; // the cursor would name it
+                    }
                     String position = positionOf(it);
                     boolean isBehind = after.isEmpty() || position.compareTo(after.get()) < 0;
                     if (isBehind && on.topic().access().has(on.caller(), it.entry().login())) {
