@@ -31,6 +31,7 @@ public final class AccountChanges {
     private final Timeline timeline;
     private final CoalescedRead<Head> heads;
     private final RecentMessages recent;
+    private final Checkpointer checkpointer;
 
     AccountChanges(
             AccountId account,
@@ -38,13 +39,15 @@ public final class AccountChanges {
             DamagedAccounts damaged,
             Timeline timeline,
             CoalescedRead<Head> heads,
-            RecentMessages recent) {
+            RecentMessages recent,
+            Checkpointer checkpointer) {
         this.account = account;
         this.environment = environment;
         this.damaged = damaged;
         this.timeline = timeline;
         this.heads = heads;
         this.recent = recent;
+        this.checkpointer = checkpointer;
     }
 
     /**
@@ -126,9 +129,12 @@ public final class AccountChanges {
         return contents(upToDate(since), since);
     }
 
-    /** As {@link #contentsSince(ModSeq)}, but all contents if the past is damaged. */
+    /**
+     * As {@link #contentsSince(ModSeq)}, but without swept ones, and all contents if the past is
+     * damaged.
+     */
     public NewContents contentsToSearch(ModSeq since) {
-        return contents(upToDateIfIntact(since), since);
+        return unswept(upToDateIfIntact(since), since);
     }
 
     /**
@@ -140,7 +146,7 @@ public final class AccountChanges {
         LoadedAccount now = upToDateIfIntact(since);
         return unlessDamaged(() -> hashOf(known.seq(), now), Optional::empty)
                 .filter(known.hash()::equals)
-                .map(_ -> contents(now, since));
+                .map(_ -> unswept(now, since));
     }
 
     /** Searches need no history, so they continue if only the past is damaged. */
@@ -159,6 +165,24 @@ public final class AccountChanges {
             }
             return otherwise.get();
         }
+    }
+
+    /** The log still names swept contents. Under legal hold, an index would find them. */
+    private NewContents unswept(LoadedAccount now, ModSeq since) {
+        NewContents added = contents(now, since);
+        if (added.isReset()
+                || now.head().checkpoint().filter(it -> it.seq().isAfter(since)).isEmpty()) {
+            return added;
+        }
+        ModSeq hidden =
+                unlessDamaged(
+                        () -> checkpointer.installedAt(now.head()).retained().hidden(),
+                        () -> since);
+        if (hidden.isAfter(since)) {
+            added.emails().and(NewContents.of(now.state()));
+            added.emails().or(contents(now, hidden).emails());
+        }
+        return added;
     }
 
     private static NewContents contents(LoadedAccount now, ModSeq since) {

@@ -225,7 +225,8 @@ public final class AccountOwner {
 
     /** What has changed in the account since an earlier mod-sequence. */
     public AccountChanges changes() {
-        return new AccountChanges(account, environment, damaged, timeline, heads, recent);
+        return new AccountChanges(
+                account, environment, damaged, timeline, heads, recent, checkpointer);
     }
 
     /** The present state and earlier ones, with the hashes of their entries. */

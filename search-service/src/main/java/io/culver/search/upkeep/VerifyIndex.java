@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -154,8 +155,21 @@ public final class VerifyIndex implements AutoCloseable {
                     foreign.addLong(email);
                 }
             });
+            if (!foreign.isEmpty() && awaitsPurge(account)) {
+                foreign.clear();
+            }
             report(foreign, "in the index, but never was in the account", out);
             out.progress(messages, expunged.getLongCardinality() - foreign.getLongCardinality());
+        }
+    }
+
+    /** Then the index may have swept mail, which the account no longer names. */
+    private boolean awaitsPurge(AccountId account) throws IOException {
+        ModSeq purged = indexes.lastCommit(account).map(it -> it.purged()).orElse(ModSeq.ZERO);
+        try {
+            return feed.losses(List.of(account)).getOrDefault(account, purged).isAfter(purged);
+        } catch (RuntimeException _) {
+            return false; // a mailbox node of version 0.4 lacks the call
         }
     }
 

@@ -136,6 +136,16 @@ class UpkeepTest {
     }
 
     @Test
+    void takesSweptMailForExpungedUntilItIsPurged() {
+        follower.awaitIndexed(new ModSeq(MESSAGES), ANNE, new Cancellation());
+        follower.awaitIndexed(feed.sweep(ANNE, MESSAGES), ANNE, new Cancellation());
+        feed.trim(ANNE);
+        verify();
+        assertEquals(List.of(), differences);
+        assertEquals(1, expunged);
+    }
+
+    @Test
     void rebuildsAnIndexWithoutItsCopy() throws IOException {
         follower.awaitIndexed(new ModSeq(MESSAGES), ANNE, new Cancellation());
         addStrangeMail(7, SkippedDocuments.NONE);
