@@ -3,6 +3,8 @@ package io.culver.mailbox.email;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
+import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.owner.KeptPast;
 import io.culver.model.AccountId;
 import io.culver.model.AccountUse;
 import io.culver.model.Actor;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The emails whose parts their owners have recently attached to new ones. A program that saves a
@@ -27,13 +30,20 @@ public final class AttachedEmails {
 
     private record Key(AccountId account, EmailId email) {}
 
-    private final Cache<Key, EmailRow> rows;
+    /** An email, and when it last existed, by the ticker. */
+    private record Seen(EmailRow row, long time) {}
 
-    public AttachedEmails() {
-        this(Ticker.systemTicker());
+    private final Cache<Key, Seen> rows;
+    private final Ticker time;
+    private final Function<AccountId, KeptPast> retention;
+
+    public AttachedEmails(Function<AccountId, KeptPast> retention) {
+        this(Ticker.systemTicker(), retention);
     }
 
-    AttachedEmails(Ticker time) {
+    AttachedEmails(Ticker time, Function<AccountId, KeptPast> retention) {
+        this.time = time;
+        this.retention = retention;
         rows =
                 Caffeine.newBuilder()
                         .ticker(time)
@@ -50,15 +60,25 @@ public final class AttachedEmails {
         }
         Map<Long, EmailRow> found = new TreeMap<>();
         for (EmailRow it : existing) {
-            rows.put(new Key(use.account(), it.id()), it);
+            rows.put(new Key(use.account(), it.id()), new Seen(it, time.read()));
             found.put(it.id().value(), it);
         }
         for (EmailId id : requested) {
-            EmailRow remembered = rows.getIfPresent(new Key(use.account(), id));
-            if (remembered != null) {
-                found.putIfAbsent(id.value(), remembered);
+            Seen remembered = rows.getIfPresent(new Key(use.account(), id));
+            if (remembered != null && isKept(use.account(), remembered)) {
+                found.putIfAbsent(id.value(), remembered.row);
             }
         }
         return List.copyOf(found.values());
+    }
+
+    /** An email that could still be attached after its retention would reveal a legal hold. */
+    private boolean isKept(AccountId account, Seen email) {
+        Duration age = Duration.ofNanos(time.read() - email.time);
+        if (age.compareTo(RetentionLimits.LEAST_AGE) < 0) {
+            return true;
+        }
+        KeptPast kept = retention.apply(account);
+        return kept.now().minus(age).isAfter(kept.since());
     }
 }

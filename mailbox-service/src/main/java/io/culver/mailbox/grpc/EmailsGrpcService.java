@@ -50,7 +50,7 @@ public final class EmailsGrpcService extends EmailsGrpc.EmailsImplBase {
     private final EmailChangeCalls changes;
     private final QueryEmails queries;
     private final Streaming streaming;
-    private final AttachedEmails attached = new AttachedEmails();
+    private final AttachedEmails attached;
 
     public EmailsGrpcService(
             AccountOwners owners,
@@ -61,6 +61,7 @@ public final class EmailsGrpcService extends EmailsGrpc.EmailsImplBase {
         access = new AccountAccess(owners, groups);
         changes = new EmailChangeCalls(owners, access, appends);
         views = new EmailViews(owners, queries);
+        attached = new AttachedEmails(it -> owners.owner(it).kept());
         this.queries = queries;
         this.streaming = streaming;
     }

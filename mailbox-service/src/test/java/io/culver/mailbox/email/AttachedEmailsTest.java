@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.owner.KeptPast;
 import io.culver.model.AccountId;
 import io.culver.model.AccountUse;
 import io.culver.model.Actor;
@@ -12,6 +13,8 @@ import io.culver.model.Flags;
 import io.culver.model.MailboxId;
 import io.culver.model.ThreadId;
 import io.culver.model.email.EmailRow;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.LongStream;
@@ -22,7 +25,10 @@ class AttachedEmailsTest {
     private static final AccountUse BOB = AccountUse.own(new AccountId(new UUID(1, 2)));
 
     private long nanos;
-    private final AttachedEmails attached = new AttachedEmails(() -> nanos);
+    private final AttachedEmails attached =
+            new AttachedEmails(
+                    () -> nanos,
+                    _ -> new KeptPast(Instant.EPOCH, Instant.EPOCH.plus(Duration.ofDays(5))));
 
     private void attach(AccountUse use, long id) {
         var row =
@@ -68,5 +74,14 @@ class AttachedEmailsTest {
         assertEquals(
                 AttachedEmails.MOST,
                 LongStream.rangeClosed(1, count).filter(id -> outlives(ADA, id)).count());
+    }
+
+    @Test
+    void noUseKeepsAnEmailBeyondTheRetention() {
+        attach(ADA, 1);
+        for (int day = 1; day <= 6; day++) {
+            nanos += AttachedEmails.AGE.toNanos() - 1;
+            assertEquals(day <= 5, outlives(ADA, 1));
+        }
     }
 }
