@@ -39,6 +39,11 @@ public final class OperationDispatcher {
         return topics.keySet().stream().filter(it -> it.name().equals(name)).findAny();
     }
 
+    /** Whether only officers of legal holds may learn that this operation was called. */
+    public boolean isSecret(String operation) {
+        return named(operation).filter(it -> it.description().right() == Right.HOLDS).isPresent();
+    }
+
     /** A call that is no task. */
     public <T extends Topic> Call<T> call(T topic, Caller caller) {
         return new Call<>(topic, caller, Continuation.NONE, accounts, directory);

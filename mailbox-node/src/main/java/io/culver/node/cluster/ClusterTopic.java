@@ -4,6 +4,7 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.watch.Watches;
+import io.culver.node.api.Caller;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Surroundings;
 import io.culver.node.api.Topic;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The state of the cluster. */
@@ -26,7 +28,7 @@ public record ClusterTopic(
         Supplier<StoreLayout> layout,
         StoreCopy copy,
         Surroundings process,
-        Supplier<OpenTasks> openTasks,
+        Function<Caller, OpenTasks> openTasks,
         Optional<ObjectCommands> objects,
         Supplier<Optional<Instant>> lastBackup)
         implements Topic {
@@ -44,7 +46,7 @@ public record ClusterTopic(
                 core.mail().store().layout(),
                 core.copy(),
                 process,
-                tasks::open,
+                tasks::openFor,
                 objects.configured(),
                 () -> LastBackup.of(core.accounts().store().registry()).map(LastBackup::begun));
     }

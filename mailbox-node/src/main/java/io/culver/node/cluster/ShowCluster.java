@@ -138,7 +138,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
 
     private static Optional<OpenTasks> tasks(Call<ClusterTopic> on) {
         try {
-            return Optional.of(on.topic().openTasks().get());
+            return Optional.of(on.topic().openTasks().apply(on.caller()));
         } catch (MailException _) {
             return Optional.empty();
         }

@@ -113,6 +113,7 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
         Audit audit = operation.audit();
         if (description.reads()
                 || description.right() == Right.LOGIN
+                || description.right() == Right.HOLDS
                 || !caller.isAdministrator()
                 || LEFT_OUT.matcher(audit.action()).matches()) {
             return;

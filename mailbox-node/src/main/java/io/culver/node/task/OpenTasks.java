@@ -1,10 +1,13 @@
 package io.culver.node.task;
 
+import java.util.function.Predicate;
+
 /** How many tasks have not ended, on all nodes. */
 public record OpenTasks(long running, long waiting) {
-    static OpenTasks of(TaskQueue queue) {
+    static OpenTasks of(TaskQueue queue, Predicate<TaskQueue.Entry> counts) {
         return new OpenTasks(
-                queue.count(it -> it.node().isPresent()), queue.count(it -> it.node().isEmpty()));
+                queue.count(counts.and(it -> it.node().isPresent())),
+                queue.count(counts.and(it -> it.node().isEmpty())));
     }
 
     OpenTasks plus(OpenTasks other) {

@@ -95,6 +95,9 @@ final class TaskEnds {
     /** A task without an account concerns the domains of its caller. */
     private Consumer<Boolean> announce(TaskRow row, DirectoryEvent.Change end) {
         TaskRow.Work work = row.work();
+        if (dispatcher.isSecret(work.operation())) {
+            return _ -> {};
+        }
         Optional<LoginName> account =
                 TaskArguments.tryToRead(dispatcher, work).flatMap(TaskArguments::account);
         return events.ending(

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /** Claims tasks for this node, and watches over those that run here. */
 final class TaskRunner implements AutoCloseable {
@@ -63,11 +64,11 @@ final class TaskRunner implements AutoCloseable {
     }
 
     /** The tasks of all nodes. */
-    OpenTasks open() {
+    OpenTasks open(Predicate<TaskQueue.Entry> counts) {
         TaskQueue queue = rows.queue();
         return heartbeats
                 .ofUsers(queue)
-                .reduce(OpenTasks.of(queue).plus(ofUsers()), OpenTasks::plus);
+                .reduce(OpenTasks.of(queue, counts).plus(ofUsers()), OpenTasks::plus);
     }
 
     /**

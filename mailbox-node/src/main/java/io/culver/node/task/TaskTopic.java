@@ -80,7 +80,13 @@ public record TaskTopic(
 
     /** Reads one row, and one of each node with tasks of users. */
     public OpenTasks open() {
-        return runner.open();
+        return runner.open(_ -> true);
+    }
+
+    /** The same, but only the operator's count includes the work on legal holds. */
+    public OpenTasks openFor(Caller caller) {
+        return runner.open(
+                it -> caller.isOperator() || !dispatcher.isSecret(it.request().operation()));
     }
 
     @Override
