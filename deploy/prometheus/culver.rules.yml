@@ -306,6 +306,14 @@ groups:
         annotations:
           summary: "The store has never been backed up"
           runbook: docs/operating/backup.md#when-backups-are-missing
+      - alert: CulverSweepingPaused
+        expr: >-
+          max by (job) (culver_sweeping_paused) == 1
+        for: 10d
+        labels: {severity: warning}
+        annotations:
+          summary: "A restored store has deleted no expired mail for ten days"
+          runbook: docs/operating/backup.md#sweeping-waits
       - alert: CulverPushesRefused
         expr: >-
           sum by (job) (increase(culver_pushes_total{outcome="refused"}[30m])) > 20

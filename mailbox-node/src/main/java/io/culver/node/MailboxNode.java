@@ -237,6 +237,7 @@ public final class MailboxNode implements AutoCloseable {
                         new SiteTopic.Neighbours(access, events, tasks, transfers, past));
         holds = newHoldTopic(site);
         dispatcher.checkBy(sites::check);
+        dispatcher.checkBy(backups::check);
         TOPICS.forEach(it -> it.addTo(this));
         core.accounts().accounts().deletion().add(new TopicEraser(topics, declaredRows()));
     }

@@ -130,6 +130,7 @@ public final class MailboxService implements AutoCloseable {
         copy = StoreCopy.of(store, node.clock());
         quotas = new StandardQuotas(store.accounts().registry(), node.clock());
         owners = newOwners(store, outside.map(it -> it.deleting(deleter)).orElse(deleter));
+        owners.guard().pauseWhile(copy::mayLackHolds);
         sweepWith(
                 new CopyPurges(
                         indexCopies,

@@ -97,6 +97,14 @@ public final class AccountDeletion {
         erase(entry);
     }
 
+    /**
+     * As {@link #deleteNow} for all that users and administrators see, but leaves mail and logins
+     * to sweeping.
+     */
+    public void deleteAtNextSweep(LoginName login) {
+        erase(delete(login, mail.removedSoon(names.entry(login).account())));
+    }
+
     private void erase(DirectoryEntry entry) {
         store.credentials().deleteAll(entry.account());
         erasers.forEach(it -> it.erase(entry));

@@ -38,6 +38,11 @@ public record DeleteAccount(
     }
 
     @Override
+    public boolean defersDeletion() {
+        return true;
+    }
+
+    @Override
     public Audit audit() {
         return Audit.of("delete-account").withAccount(account);
     }
@@ -45,7 +50,9 @@ public record DeleteAccount(
     @Override
     public Done run(Call<AccountTopic> on) {
         AccountId id = on.accounts().find(account);
-        if (now) {
+        if (now && !on.caller().isOperator() && on.topic().copy().mayLackHolds()) {
+            on.accounts().deletion().deleteAtNextSweep(account);
+        } else if (now) {
             on.accounts().deletion().deleteNow(account);
         } else {
             on.accounts().deletion().delete(account);

@@ -40,9 +40,14 @@ public interface Operation<T extends Topic, R extends Record> {
 
     /**
      * Whether this call deletes mail or history before its retention ends. In the week after a
-     * promotion, only the operator may do that.
+     * promotion or a restore, only the operator may do that.
      */
     default boolean deletesForGood() {
+        return false;
+    }
+
+    /** Whether it leaves that to sweeping after a restore, and so need not be refused then. */
+    default boolean defersDeletion() {
         return false;
     }
 

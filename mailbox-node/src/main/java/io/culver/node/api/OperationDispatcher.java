@@ -18,7 +18,7 @@ public final class OperationDispatcher {
     private final AccountDirectory directory;
     private final Peers peers;
     private final Map<OperationType, Topic> topics = new ConcurrentHashMap<>();
-    private volatile BiConsumer<Operation<?, ?>, Caller> siteCheck = (_, _) -> {};
+    private volatile BiConsumer<Operation<?, ?>, Caller> checks = (_, _) -> {};
 
     public OperationDispatcher(Accounts accounts, AccountDirectory directory, Peers peers) {
         this.accounts = accounts;
@@ -30,9 +30,9 @@ public final class OperationDispatcher {
         commands.types().forEach(it -> topics.put(it, topic));
     }
 
-    /** Sets what refuses operations by the role of the site. */
-    public void checkBy(BiConsumer<Operation<?, ?>, Caller> check) {
-        siteCheck = check;
+    /** Adds what refuses operations by the state of the site or of its store. */
+    public synchronized void checkBy(BiConsumer<Operation<?, ?>, Caller> check) {
+        checks = checks.andThen(check);
     }
 
     public Optional<OperationType> named(String name) {
@@ -69,7 +69,7 @@ public final class OperationDispatcher {
     }
 
     private void requireRunnable(Operation<?, ?> operation, Caller caller) {
-        siteCheck.accept(operation, caller);
+        checks.accept(operation, caller);
         peers.require(operation.needs(), "'" + OperationType.of(operation).name() + "'");
     }
 

@@ -4,6 +4,7 @@ import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.limits.BackupLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.ContentDeleter;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.Store;
@@ -22,6 +23,7 @@ final class AccountRepair {
     private final Store store;
     private final LoadedRows rows;
     private final Instant begun;
+    private final DeletionGuard guard;
     private final ContentDeleter contents;
     private final RestoredLabels labels;
 
@@ -29,7 +31,8 @@ final class AccountRepair {
         this.store = store;
         this.rows = rows;
         this.begun = begun;
-        contents = new DeleteContents(store.messages(), store.blobs());
+        guard = DeletionGuard.of(store);
+        contents = guard.deleter(new DeleteContents(store.messages(), store.blobs()));
         labels = new RestoredLabels(store, begun);
     }
 
@@ -43,7 +46,10 @@ final class AccountRepair {
             return Optional.empty(); // the entries that were just read may be of the new life
         }
         LogCut.Result result = cut.cut(begun);
-        deleteContentsFrom(account, result.nextEmail());
+        if (!guard.keeps(
+                account)) { // else the new life skips their ids, and they go with the account
+            deleteContentsFrom(account, result.nextEmail());
+        }
         labels.repair(account, result.nextEmail());
         return Optional.of(result.isCut());
     }

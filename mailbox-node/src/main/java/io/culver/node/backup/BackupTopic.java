@@ -5,7 +5,10 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.store.Store;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Operation;
 import io.culver.node.api.Topic;
 import io.culver.node.lastbackup.LastBackup;
 import io.culver.node.objects.ObjectStorage;
@@ -14,10 +17,9 @@ import io.culver.storage.BackupExpiry;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Backups, and the work after a restore. */
 public record BackupTopic(
@@ -25,32 +27,35 @@ public record BackupTopic(
         Registry registry,
         Optional<ObjectStorage> objects,
         Clock clock,
+        StoreCopy copy,
         List<Round> rounds)
         implements Topic {
-    private static final Logger log = LoggerFactory.getLogger(BackupTopic.class);
 
-    /** Warns if the store is a copy. */
     public static BackupTopic of(
             MailboxService core,
             Optional<ObjectStorage> objects,
             Optional<Renewals> renewals,
             AllAccounts all) {
-        try {
-            core.copy()
-                    .since()
-                    .ifPresent(it ->
-                            log.atWarn()
-                                    .addKeyValue("since", it)
-                                    .log("Store is a copy of a backup; " + StoreCopy.CONSEQUENCE));
-        } catch (MailException _) {
-            // A damaged row must not keep mail from being served. Those who need the mark retry.
-        }
+        List<Round> rounds = new ArrayList<>();
+        rounds.add(new CopyReport(core.copy(), core.node().meters()).round());
+        renewals.ifPresent(it -> rounds.add(new RenewalRound(it, all).round()));
         return new BackupTopic(
                 core.mail().store(),
                 core.accounts().store().registry(),
                 objects,
                 core.node().clock(),
-                renewals.stream().map(it -> new RenewalRound(it, all).round()).toList());
+                core.copy(),
+                List.copyOf(rounds));
+    }
+
+    /** Refuses an operation that could destroy what a lost legal hold has kept. */
+    public void check(Operation<?, ?> operation, Caller caller) {
+        boolean destroys = operation.deletesForGood() && !operation.defersDeletion();
+        if (destroys && !caller.isOperator() && copy.mayLackHolds()) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "This store was restored: until a week after its adoption, only a command on its machines deletes for good");
+        }
     }
 
     /**

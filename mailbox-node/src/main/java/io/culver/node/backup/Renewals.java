@@ -93,12 +93,14 @@ public final class Renewals {
     /** With a retention that never ends: the service that gets the account decides about that. */
     public static AccountOwners owners(
             Store store, Executor threads, Clock clock, RandomGenerator random) {
+        DeletionGuard guard = DeletionGuard.of(store);
+        guard.pauseWhile(() -> true); // an account may have a retention of its own
         var environment =
                 new OwnerEnvironment(
                         store.accountLog(),
                         store.snapshots(),
                         store.retentions(),
-                        DeletionGuard.of(store),
+                        guard,
                         new DeleteContents(store.messages(), store.blobs()),
                         clock,
                         random,

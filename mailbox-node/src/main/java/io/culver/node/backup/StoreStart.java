@@ -73,6 +73,8 @@ public record StoreStart(Store store, Executor threads, Clock clock, RandomGener
         if (lost.isBackup()) {
             StoreCopy.of(store, clock).mark();
             new RestoredLabels(store, clock.instant()).markAsCopy();
+        } else {
+            StoreCopy.of(store, clock).pauseSweeping();
         }
         new LostEvents(store.accounts().registry(), clock).record();
         RestoreMarks.Restore restore = marks.begin(clock.instant(), random);

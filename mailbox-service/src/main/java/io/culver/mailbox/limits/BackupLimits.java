@@ -25,5 +25,11 @@ public final class BackupLimits {
     /** Accounts that a restore works on concurrently. */
     public static final int ACCOUNTS_AT_ONCE = 32;
 
+    /**
+     * How long a restored store sweeps nothing after its adoption: time to place lost legal holds
+     * again.
+     */
+    public static final Duration SWEEPING_PAUSE = Duration.ofDays(7);
+
     private BackupLimits() {}
 }

@@ -4,10 +4,12 @@ import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.RecentChanges;
+import io.culver.mailbox.limits.BackupLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import io.culver.model.Life;
 import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -65,16 +67,30 @@ final class AccountRemover {
     private void deleteContents(Head head) {
         Lives lives = unlessDamaged(() -> lives(head), () -> Lives.FIRST);
         long first = lives.later().isEmpty() ? 1 : lives.later().getLast().firstEmail().value();
-        long end = unlessDamaged(() -> endFromLog(head), () -> endFromContents(first));
-        for (Lives.Emails range : lives.emailsBelow(end).reversed()) {
-            for (long to = range.to(); to > range.from(); to -= RetentionLimits.SWEPT_AT_ONCE) {
-                int deleted =
-                        environment.contents().deleteAll(account, emailsBefore(to, range.from()));
-                environment.metrics().swept(deleted);
-                pause.run();
-            }
-        }
+        long end =
+                unlessDamaged(
+                        () -> endFromLog(head),
+                        () -> endFromContents(first, RetentionLimits.UNUSED_EMAIL_IDS));
+        lives.later().forEach(this::deleteSkipped);
+        lives.emailsBelow(end).reversed().forEach(this::delete);
         environment.contents().forget(account);
+    }
+
+    /**
+     * A cluster's backup can have contents that are newer than its log. Under legal hold, the
+     * restore leaves them.
+     */
+    private void deleteSkipped(Life life) {
+        long first = life.skippedEmail().value();
+        delete(new Lives.Emails(first, endFromContents(first, BackupLimits.UNUSED_EMAIL_IDS)));
+    }
+
+    private void delete(Lives.Emails range) {
+        for (long to = range.to(); to > range.from(); to -= RetentionLimits.SWEPT_AT_ONCE) {
+            int deleted = environment.contents().deleteAll(account, emailsBefore(to, range.from()));
+            environment.metrics().swept(deleted);
+            pause.run();
+        }
     }
 
     private static List<EmailId> emailsBefore(long end, long first) {
@@ -121,9 +137,9 @@ final class AccountRemover {
     }
 
     /** The first email id after the contents that are found. */
-    private long endFromContents(long first) {
+    private long endFromContents(long first, int largestGap) {
         long end = first;
-        for (long to = end; to < end + RetentionLimits.UNUSED_EMAIL_IDS; ) {
+        for (long to = end; to < end + largestGap; ) {
             to += RetentionLimits.SWEPT_AT_ONCE;
             if (environment.contents().isAny(account, emailsBefore(to, first))) {
                 end = to;

@@ -3,12 +3,14 @@ package io.culver.mailbox.peer;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.Store;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -16,15 +18,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The mark of a store that was restored from a backup. The original may still run, so a marked
- * store calls no receiver and no spam filter, and runs no task that waited in it. Thread-safe.
+ * store calls no receiver and no spam filter, runs no task that waited in it, and sweeps nothing.
+ * Thread-safe.
  */
 public final class StoreCopy {
     /** For operators. */
     public static final String CONSEQUENCE =
-            "receivers, spam filter and earlier tasks wait until 'culver cluster adopt' or 'culver account resync --all' declares it the original";
+            "sweeping, receivers, spam filter and earlier tasks wait until 'culver cluster adopt' or 'culver account resync --all' declares it the original";
 
     /** How soon a node notices that another one has removed the mark. */
-    private static final Duration BETWEEN_READS = Duration.ofSeconds(1);
+    static final Duration BETWEEN_READS = Duration.ofSeconds(1);
 
     private static final String SECTION = CoreSections.STORE.at().text();
     private static final String NAME = "copy";
@@ -33,6 +36,7 @@ public final class StoreCopy {
 
     private final Registry registry;
     private final Clock clock;
+    private final SweepingPause pause;
 
     /** Null before the first read. */
     private volatile @Nullable Known known;
@@ -42,11 +46,12 @@ public final class StoreCopy {
     public StoreCopy(Registry registry, Clock clock) {
         this.registry = registry;
         this.clock = clock;
+        pause = new SweepingPause(registry, clock);
     }
 
     /** Marks a store that no node uses yet. */
     public void mark() {
-        declareOriginal();
+        unmark();
         var _ =
                 registry.add(
                         new Registry.Row(
@@ -59,8 +64,37 @@ public final class StoreCopy {
         known = null;
     }
 
-    /** Removes the mark, if there is one. */
+    /**
+     * Removes the mark, if there is one. Sweeping waits for a week from now, as the store has lost
+     * changes.
+     */
     public void declareOriginal() {
+        pauseSweeping();
+        unmark();
+    }
+
+    /** Lets sweeping wait for a week from now. */
+    public void pauseSweeping() {
+        pause.begin();
+    }
+
+    /** When that week ends, while it lasts. */
+    public Optional<Instant> sweepsFrom() {
+        return pause.end();
+    }
+
+    /**
+     * Whether the store may lack legal holds that were placed after its backup. True in any doubt.
+     */
+    public boolean mayLackHolds() {
+        try {
+            return since().isPresent() || pause.end().isPresent();
+        } catch (MailException _) {
+            return true;
+        }
+    }
+
+    private void unmark() {
         registry.find(SECTION, NAME).ifPresent(registry::delete);
         known = null;
     }
@@ -74,18 +108,19 @@ public final class StoreCopy {
                                         .abs()
                                         .compareTo(BETWEEN_READS)
                                 >= 0)) {
-            last =
-                    new Known(
-                            registry.find(SECTION, NAME)
-                                    .map(it ->
-                                            Instant.parse(
-                                                    new String(
-                                                            it.value().toArray(),
-                                                            StandardCharsets.US_ASCII))),
-                            clock.instant());
+            last = new Known(registry.find(SECTION, NAME).map(StoreCopy::time), clock.instant());
+            pause.forget(); // it begins before the mark goes
             known = last;
         }
         return last.since();
+    }
+
+    static Instant time(Registry.Row row) {
+        try {
+            return Instant.parse(new String(row.value().toArray(), StandardCharsets.US_ASCII));
+        } catch (DateTimeParseException _) {
+            throw new MailException(MailError.CORRUPTION, "The record of a restore is damaged");
+        }
     }
 
     /** Lets the store count as a copy while its site is not the primary. */
@@ -98,10 +133,10 @@ public final class StoreCopy {
         return isStandby.getAsBoolean();
     }
 
-    /** Returns once the store is known to be the original. Ends early if the pause throws. */
-    public void awaitOriginal(Consumer<Duration> pause) {
+    /** Returns once the store is known to be the original. Ends early if the wait throws. */
+    public void awaitOriginal(Consumer<Duration> wait) {
         while (mayBeCopy()) {
-            pause.accept(BETWEEN_READS);
+            wait.accept(BETWEEN_READS);
         }
     }
 

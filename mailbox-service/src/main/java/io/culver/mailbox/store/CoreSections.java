@@ -16,8 +16,8 @@ public final class CoreSections {
             new Section(
                     "store",
                     "a fact",
-                    "whether the store is a copy; its last backup and restore; which indexes are complete",
-                    Bound.readByName("6"),
+                    "whether it is a copy, and sweeps; its last backup and restore; which indexes are complete",
+                    Bound.readByName("7"),
                     Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
 
     public static final Section MOVED =
