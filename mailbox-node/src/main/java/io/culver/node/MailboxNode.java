@@ -228,7 +228,8 @@ public final class MailboxNode implements AutoCloseable {
                         settings.outside(),
                         settings.sieve(),
                         walks.accounts(),
-                        history.trail());
+                        history.trail(),
+                        () -> holds().sites());
         sites =
                 new SiteTopic(
                         core,

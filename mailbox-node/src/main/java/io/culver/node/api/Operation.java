@@ -51,6 +51,14 @@ public interface Operation<T extends Topic, R extends Record> {
         return false;
     }
 
+    /**
+     * Whether the operator's call includes what only a legal hold keeps. Administrators see only
+     * the state of such a task.
+     */
+    default boolean carriesHolds() {
+        return false;
+    }
+
     /** Whether this call is long work. An operation whose previews are quick overrides it. */
     default boolean isTask() {
         return OperationType.of(this).description().task();

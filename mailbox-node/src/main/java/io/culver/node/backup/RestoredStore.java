@@ -21,6 +21,7 @@ import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.OpId;
 import io.culver.node.event.feed.LostEvents;
+import io.culver.node.hold.store.HoldStore;
 import io.culver.node.transfer.move.AccountPart;
 import io.culver.node.transfer.move.AccountReader;
 import io.culver.storage.catalogue.Catalogue;
@@ -100,6 +101,7 @@ public final class RestoredStore {
     public void repairAll(DeletionsMeanwhile deletions, Runnable opened, Listener out) {
         labels.markAsCopy();
         new StoreCopy(accounts.registry(), clock).mark();
+        markHolds();
         new LostEvents(accounts.registry(), clock).record();
         rows.claimNames();
         deletions.ended().forEach(this::keepDeleted);
@@ -121,6 +123,14 @@ public final class RestoredStore {
                                             .ifPresentOrElse(
                                                     cause -> out.damaged(login, cause),
                                                     () -> out.restored(login, it.isCut())));
+        }
+    }
+
+    /** A first hold that was placed during the backup is missing in its list of versions. */
+    private void markHolds() {
+        var holds = new HoldStore(accounts.registry(), store.positions(), clock);
+        if (holds.matters().stream().findAny().isPresent()) {
+            store.positions().markHolds();
         }
     }
 

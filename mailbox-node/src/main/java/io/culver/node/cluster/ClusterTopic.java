@@ -8,6 +8,7 @@ import io.culver.node.api.Caller;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Surroundings;
 import io.culver.node.api.Topic;
+import io.culver.node.hold.store.HoldStore;
 import io.culver.node.lastbackup.LastBackup;
 import io.culver.node.objects.ObjectCommands;
 import io.culver.node.objects.ObjectsTopic;
@@ -27,6 +28,7 @@ public record ClusterTopic(
         Watches watches,
         Supplier<StoreLayout> layout,
         StoreCopy copy,
+        HoldStore holds,
         Surroundings process,
         Function<Caller, OpenTasks> openTasks,
         Optional<ObjectCommands> objects,
@@ -45,6 +47,10 @@ public record ClusterTopic(
                 core.watches(),
                 core.mail().store().layout(),
                 core.copy(),
+                new HoldStore(
+                        core.accounts().store().registry(),
+                        core.mail().store().positions(),
+                        core.node().clock()),
                 process,
                 tasks::openFor,
                 objects.configured(),

@@ -119,7 +119,7 @@ public final class HoldTopic implements Topic {
         return placing;
     }
 
-    HoldSites sites() {
+    public HoldSites sites() {
         return neighbours.sites();
     }
 

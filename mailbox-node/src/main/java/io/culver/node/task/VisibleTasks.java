@@ -104,10 +104,12 @@ record VisibleTasks(Call<TaskTopic> on) {
 
     private Task view(TaskRow row, Optional<RawJson> arguments, Optional<RawJson> result) {
         TaskRow.Work work = row.work();
+        boolean isShown = !mayRevealHolds(work);
         Optional<LoginName> account =
                 TaskArguments.tryToRead(on.topic().dispatcher(), work)
                         .flatMap(TaskArguments::account);
-        Measurable.Share share = row.progress().share().orElse(new Measurable.Share(0, 0));
+        Measurable.Share share =
+                row.progress().share().filter(_ -> isShown).orElse(new Measurable.Share(0, 0));
         return new Task(
                 row.number(),
                 work.operation(),
@@ -122,8 +124,18 @@ record VisibleTasks(Call<TaskTopic> on) {
                 share.total(),
                 row.failure().flatMap(TaskRow.Failure::error),
                 row.failure().flatMap(TaskRow.Failure::error).map(MailError::name),
-                row.failure().map(TaskRow.Failure::reason),
+                row.failure()
+                        .map(TaskRow.Failure::reason)
+                        .map(it -> isShown ? it : "ask the operator"),
                 arguments,
-                result);
+                result.filter(_ -> isShown));
+    }
+
+    private boolean mayRevealHolds(TaskRow.Work work) {
+        return !on.caller().isOperator()
+                && work.caller().equals(Caller.OPERATOR.key())
+                && TaskArguments.tryToRead(on.topic().dispatcher(), work)
+                        .filter(Operation::carriesHolds)
+                        .isPresent();
     }
 }

@@ -92,6 +92,11 @@ public record MoveAccounts(
     }
 
     @Override
+    public boolean carriesHolds() {
+        return true;
+    }
+
+    @Override
     public Audit audit() {
         return new ChosenAccounts(account, all).audit(cancel ? "release-account" : "move-account");
     }
@@ -113,6 +118,7 @@ public record MoveAccounts(
                         var _ = moves.cancel(name);
                     });
         }
+        var terms = new AccountMoves.Terms(replace, keepRights, on.caller().isOperator());
         ManagedChannel channel = connect(on, target(to.orElseThrow()));
         try {
             var other =
@@ -126,11 +132,7 @@ public record MoveAccounts(
                     progress,
                     (name, out) -> {
                         try {
-                            moves.moveTo(
-                                            other,
-                                            name,
-                                            new AccountMoves.Terms(replace, keepRights),
-                                            it -> out.accept(News.counted(it)))
+                            moves.moveTo(other, name, terms, it -> out.accept(News.counted(it)))
                                     .forEach(it -> out.accept(News.noted(it)));
                         } catch (StatusRuntimeException e) {
                             throw new MailException(

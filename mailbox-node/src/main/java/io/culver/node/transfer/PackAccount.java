@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * The file has password hashes and second factors, hence the right. An interrupted task begins
@@ -38,6 +39,11 @@ public record PackAccount(@Argument(label = "NAME", text = ChosenAccounts.NAME) 
     public record Packed(long messages, Optional<StoredFile> file) {}
 
     @Override
+    public boolean carriesHolds() {
+        return true;
+    }
+
+    @Override
     public Audit audit() {
         return Audit.of("pack-account").withAccount(account);
     }
@@ -52,14 +58,18 @@ public record PackAccount(@Argument(label = "NAME", text = ChosenAccounts.NAME) 
         var messages = new AtomicLong();
         try (StoredFiles.Writer file =
                 on.topic().files().create(on.caller(), account + ".culver", Set.of())) {
-            new AccountMoves(OwnService.of(on))
-                    .pack(
-                            account,
-                            file,
-                            it -> {
-                                messages.set(it);
-                                progress.accept(new Packed(it, Optional.empty()));
-                            });
+            LongConsumer count =
+                    it -> {
+                        messages.set(it);
+                        progress.accept(new Packed(it, Optional.empty()));
+                    };
+            var moves = new AccountMoves(OwnService.of(on));
+            if (on.caller().isOperator()) {
+                moves.pack(account, file, count);
+            } else {
+                // Also for officers: what only a hold keeps takes a second pair of eyes.
+                moves.packWithinRetention(account, file, count);
+            }
             return new Packed(messages.get(), Optional.of(file.finish()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -3,6 +3,7 @@ package io.culver.node.transfer;
 import static io.culver.storage.catalogue.Fate.Pack.DROPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 
+import io.culver.node.transfer.move.MoveSections;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
@@ -31,7 +32,8 @@ public final class TransferSections {
                             "below 1,000 up to 100,000 openings a day"),
                     Fate.ofAccount(LOCAL, DROPPED, Erasure.WITH_MAIL).onRename("old name"));
 
-    public static final List<Section> ALL = List.of(EARLIER_SOURCES, SOURCES);
+    public static final List<Section> ALL =
+            List.of(EARLIER_SOURCES, SOURCES, MoveSections.ARRIVING);
 
     private TransferSections() {}
 }

@@ -14,10 +14,13 @@ import io.culver.node.api.OutsideAddresses;
 import io.culver.node.api.StoredFiles;
 import io.culver.node.api.Surroundings;
 import io.culver.node.api.Topic;
+import io.culver.node.hold.store.HoldSites;
+import io.culver.node.hold.store.HoldStore;
 import io.culver.node.trail.AccessTrail;
 import io.culver.node.transfer.follow.FollowedAccounts;
 import io.culver.node.transfer.grpc.AccountMovesGrpcService;
 import io.culver.node.transfer.grpc.FollowingGrpcService;
+import io.culver.node.transfer.move.ArrivingHolds;
 import io.culver.node.transfer.move.Destination;
 import io.culver.node.walk.AllAccounts;
 import io.culver.sieve.SieveLanguage;
@@ -28,6 +31,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +71,8 @@ public record TransferTopic(
             OutsideAddresses outside,
             SieveLanguage language,
             AllAccounts all,
-            AccessTrail trail) {
+            AccessTrail trail,
+            Supplier<HoldSites> sites) {
         Scratch.clear(process);
         AccountStore store = core.accounts().store();
         return new TransferTopic(
@@ -86,11 +91,14 @@ public record TransferTopic(
                 core.node().random(),
                 all,
                 core.mail().owners(),
-                services(core, catalogue, trail));
+                services(core, catalogue, trail, sites));
     }
 
     private static List<BindableService> services(
-            MailboxService core, Catalogue catalogue, AccessTrail trail) {
+            MailboxService core,
+            Catalogue catalogue,
+            AccessTrail trail,
+            Supplier<HoldSites> sites) {
         NodeEnvironment node = core.node();
         MailParts mail = core.mail();
         AccountStore store = core.accounts().store();
@@ -105,6 +113,7 @@ public record TransferTopic(
                         core.accounts().domains(),
                         mail.notices(),
                         node.clock());
+        var holds = new HoldStore(store.registry(), mail.store().positions(), node.clock());
         var here =
                 new Destination(
                         mail.owners(),
@@ -112,6 +121,7 @@ public record TransferTopic(
                         store,
                         catalogue,
                         mail.lives(),
+                        new ArrivingHolds(holds, mail.store().accountLog(), node.peers(), sites),
                         core.threads(),
                         node.clock(),
                         node.random());

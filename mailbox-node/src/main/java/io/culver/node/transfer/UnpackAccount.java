@@ -51,6 +51,11 @@ public record UnpackAccount(
     }
 
     @Override
+    public boolean carriesHolds() {
+        return true;
+    }
+
+    @Override
     public Audit audit() {
         return Audit.of("unpack-account");
     }
@@ -85,7 +90,7 @@ public record UnpackAccount(
                         latest.set(unpacked);
                         progress.accept(unpacked);
                     };
-            var terms = new AccountMoves.Terms(replace, keepRights);
+            var terms = new AccountMoves.Terms(replace, keepRights, on.caller().isOperator());
             List<String> dropped =
                     new AccountMoves(OwnService.of(on))
                             .unpack(() -> files.open(file), name, terms, report);

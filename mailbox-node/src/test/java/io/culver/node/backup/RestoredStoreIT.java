@@ -36,6 +36,10 @@ import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
+import io.culver.node.hold.store.Hold;
+import io.culver.node.hold.store.HoldStore;
+import io.culver.node.hold.store.Matter;
+import io.culver.node.hold.store.MatterName;
 import io.culver.storage.UnusableStoreException;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
@@ -214,6 +218,27 @@ class RestoredStoreIT {
         assertEquals(List.of(), node().verify(account).differences());
         repair(Instant.now(), NO_DELETIONS);
         assertEquals("whole", outcomes.get(entry.login()));
+    }
+
+    @Test
+    void anErasedAccountUnderHoldKeepsAllContents() {
+        append(10);
+        Head before = head();
+        append(20);
+        Head newest = head();
+        target.rows()
+                .putHead(account, newest.seq(), before.with(newest.checkpoint(), newest.floor()));
+        store.accountLog().close(account);
+        assertTrue(directory.delete(entry.login(), Instant.EPOCH));
+        var matter = new Matter("0123456789abcdef", new MatterName("order-17"), Instant.now());
+        new HoldStore(store.accounts().registry(), store.positions(), Clock.systemUTC())
+                .accept(account, List.of(Hold.of(matter, entry.login(), Instant.now())));
+
+        repair(Instant.now(), NO_DELETIONS);
+
+        assertEquals(2, target.rows().contents(account, new EmailId(1), 1_000).size());
+        assertEquals(1, node().wholeState(account).readAny().state().messageCount());
+        assertTrue(head().isClosed() && deletions().getFirst().isErased());
     }
 
     @Test

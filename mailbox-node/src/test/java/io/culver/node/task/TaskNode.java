@@ -4,11 +4,14 @@ import static io.culver.testkit.Eventually.eventually;
 
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.source.IdentitySources;
 import io.culver.file.PrivateFiles;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -72,6 +75,11 @@ final class TaskNode {
     record Counting(TaskNode node) implements Topic {}
 
     TaskNode(Store store, Clock clock, Path data, ClientInterceptor... calls) throws IOException {
+        this(store, Peers.NONE, clock, data, calls);
+    }
+
+    TaskNode(Store store, Peers peers, Clock clock, Path data, ClientInterceptor... calls)
+            throws IOException {
         String name = UUID.randomUUID().toString();
         PrivateFiles.createDirectories(data);
         channel = InProcessChannelBuilder.forName(name).build();
@@ -87,11 +95,15 @@ final class TaskNode {
                 new MailboxService(
                         config,
                         store,
+                        Optional.empty(),
                         new SearchServiceClient(Nodes.one(channel)),
-                        clock,
-                        new SecureRandom(),
-                        new SimpleMeterRegistry(),
-                        TracerProvider.noop().get("test"));
+                        IdentitySources.NONE,
+                        NodeEnvironment.of(
+                                peers,
+                                clock,
+                                new SecureRandom(),
+                                new SimpleMeterRegistry(),
+                                TracerProvider.noop().get("test")));
         var token = AdministrationToken.of(Secret.of("token"));
         Channel channelWithToken =
                 ClientInterceptors.intercept(

@@ -291,6 +291,11 @@ public final class AccountOwners implements AutoCloseable {
         return new ShippedLog(account, environment);
     }
 
+    /** Replays the account's retention. */
+    public RestorablePast restorablePast(AccountId account) {
+        return new RestorablePast(owner(account), environment);
+    }
+
     /** Drops all accounts from memory, as their logs may be replaced. */
     public void evictAll() {
         owners.all().forEach(it -> owners.remove(it.account()));

@@ -9,6 +9,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.catalogue.Section;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * Decides whether mail or history of an account may be deleted: not while it is under legal hold.
@@ -23,6 +24,7 @@ public final class DeletionGuard {
 
     private final Registry registry;
     private volatile BooleanSupplier isPaused = () -> false;
+    private volatile Predicate<AccountId> isSpared = _ -> false;
 
     public DeletionGuard(Registry registry) {
         this.registry = registry;
@@ -72,13 +74,18 @@ public final class DeletionGuard {
         isPaused = condition;
     }
 
+    /** Stops sweeping in single accounts, whose holds may not be stored yet. */
+    public void spare(Predicate<AccountId> accounts) {
+        isSpared = accounts;
+    }
+
     public boolean isPaused() {
         return isPaused.getAsBoolean();
     }
 
     /** Whether what is past the account's retention may be deleted. */
     public boolean allowsSweeping(AccountId account) {
-        return !isPaused() && !keeps(account);
+        return !isPaused() && !isSpared.test(account) && !keeps(account);
     }
 
     /** A deleter that calls {@link #require} before each batch. */

@@ -5,7 +5,9 @@ import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.codec.Superseded;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.AppendOutcome;
@@ -26,11 +28,11 @@ import io.culver.model.OpId;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Reads the entries and the past states of an account for another site, also if it is deleted.
@@ -71,6 +73,21 @@ public final class ShippedLog {
                     head.seq().equals(seq) && head.predecessor(account).equals(known.hash());
             return new Page(head, isSame ? Relation.CONTINUES : Relation.FORKED, List.of());
         }
+        List<Octets> entries = entriesAfter(head, seq);
+        if (entries.isEmpty()) {
+            return new Page(head, Relation.SWEPT, List.of());
+        }
+        return EntryCodec.decode(entries.getFirst()).predecessor().equals(known.hash())
+                ? new Page(head, Relation.CONTINUES, entries)
+                : new Page(head, Relation.FORKED, List.of());
+    }
+
+    /** Some entries after one that is not the last. None if they are swept. */
+    List<Octets> entriesAfter(ModSeq seq) {
+        return stable(head(), it -> entriesAfter(it, seq));
+    }
+
+    private List<Octets> entriesAfter(Head head, ModSeq seq) {
         var past = new PastReader(account, environment, head);
         RetainedPast retained =
                 (head.checkpoint().filter(it -> it.seq().isAfter(seq)).isPresent()
@@ -78,20 +95,16 @@ public final class ShippedLog {
                                 : InstalledCheckpoint.NOTHING)
                         .retained();
         if (retained.swept().isAfter(seq)) {
-            return new Page(head, Relation.SWEPT, List.of());
+            return List.of();
         }
-        List<Octets> entries =
-                retained.archives().stream()
-                        .filter(it -> it.last().isAfter(seq))
-                        .findFirst()
-                        .map(it ->
-                                past.entries(it).stream()
-                                        .skip(Math.max(0, seq.value() + 1 - it.first().value()))
-                                        .toList())
-                        .orElseGet(() -> logged(head, seq));
-        return EntryCodec.decode(entries.getFirst()).predecessor().equals(known.hash())
-                ? new Page(head, Relation.CONTINUES, entries)
-                : new Page(head, Relation.FORKED, List.of());
+        return retained.archives().stream()
+                .filter(it -> it.last().isAfter(seq))
+                .findFirst()
+                .map(it ->
+                        past.entries(it).stream()
+                                .skip(Math.max(0, seq.value() + 1 - it.first().value()))
+                                .toList())
+                .orElseGet(() -> logged(head, seq));
     }
 
     private List<Octets> logged(Head head, ModSeq known) {
@@ -167,22 +180,33 @@ public final class ShippedLog {
     /** Encodes a retained state of this account. */
     public AccountSnapshot snapshot(AccountState state) {
         Octets entry = past(it -> it.entry(state.seq())).orElseThrow(PastReader::tooLongAgo);
+        return snapshot(
+                state, entry, new RetentionPlan(List.of(), List.of(), state.seq(), List.of()));
+    }
+
+    /** The same with its last entry, and a past whose objects the caller has. */
+    AccountSnapshot snapshot(AccountState state, Octets entry, RetentionPlan past) {
+        Map<ObjectId, Octets> objects = new HashMap<>();
+        Checkpoint checkpoint = encode(state, EntryHash.of(entry), entry.size(), past, objects);
+        return new AccountSnapshot(checkpoint, entry, objects);
+    }
+
+    /** Writes a checkpoint into a map. */
+    Checkpoint encode(
+            AccountState state,
+            EntryHash hash,
+            long historyOctets,
+            RetentionPlan past,
+            Map<ObjectId, Octets> out) {
         var objects = new MemorySnapshotStore();
-        InstalledCheckpoint written =
+        var writer =
                 new CheckpointWriter(
-                                new ObjectWriter(account, environment.with(objects)),
-                                InstalledCheckpoint.NOTHING)
-                        .write(
-                                state,
-                                Optional.of(EntryHash.of(entry)),
-                                entry.size(),
-                                new RetentionPlan(List.of(), List.of(), state.seq(), List.of()),
-                                _ -> Superseded.NONE);
-        return new AccountSnapshot(
-                written.checkpoint().orElseThrow(),
-                entry,
-                objects.list(account).stream()
-                        .collect(Collectors.toMap(it -> it, it -> objects.get(account, it))));
+                        new ObjectWriter(account, environment.with(objects)),
+                        InstalledCheckpoint.NOTHING);
+        InstalledCheckpoint written =
+                writer.write(state, Optional.of(hash), historyOctets, past, _ -> Superseded.NONE);
+        objects.list(account).forEach(it -> out.put(it, objects.get(account, it)));
+        return written.checkpoint().orElseThrow();
     }
 
     /** Fails with {@code CORRUPTION} if its parts do not fit together. */

@@ -88,6 +88,9 @@ public final class ClusterRestore {
                 load(plan, files);
             }
             keepTombstones(plan, false);
+            if (ClusterSurvey.hasHolds(plan.schema())) {
+                store.positions().markHolds();
+            }
             progress.step("checking the names of all accounts");
             new RestoredStore(
                             store,

@@ -55,6 +55,7 @@ abstract class WholeAccountContract {
             Set.of(
                     "access-XYZ",
                     "moved-XYZ",
+                    "arriving-XYZ",
                     "restored-XYZ",
                     "notice-XYZ",
                     "site-used-XYZ",

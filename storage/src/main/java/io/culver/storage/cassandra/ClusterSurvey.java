@@ -72,6 +72,11 @@ public final class ClusterSurvey implements AutoCloseable {
         return SchemaMigrator.isKnown(schemaVersion);
     }
 
+    /** Whether a keyspace with these versions has had a legal hold, or an officer. */
+    public static boolean hasHolds(List<Integer> schemaVersions) {
+        return schemaVersions.contains(SchemaMigrator.HAS_HOLDS);
+    }
+
     public String name() {
         return Columns.text(local(), "cluster_name");
     }

@@ -43,17 +43,25 @@ public final class AccountMoves {
     /** Whether the service has turned out to be of a version before 0.4. */
     private volatile boolean isEarlier;
 
+    /** Whether the service has turned out to know legal holds. */
+    private volatile boolean takesHolds;
+
     /**
      * What the operator allows an account that arrives.
      *
      * @param replaces whether a deleted account with its id is given up, even if that loses changes
      * @param keepsRights whether it keeps acts-for-others, and its shares with groups and everybody
+     * @param isByOperator false for an administrator, who moves no legal holds
      */
-    public record Terms(boolean replaces, boolean keepsRights) {
+    public record Terms(boolean replaces, boolean keepsRights, boolean isByOperator) {
         public static final String REPLACE =
                 "Gives up this account as it was deleted there, even if it has later mail.";
         public static final String KEEP_RIGHTS =
                 "Keeps acts-for-others, and shares with groups and anyone. They then hold for the users of the new place.";
+
+        public Terms(boolean replaces, boolean keepsRights) {
+            this(replaces, keepsRights, true);
+        }
     }
 
     /** A file that can be read more than once. */
@@ -76,12 +84,7 @@ public final class AccountMoves {
      * @param progress gets the number of messages so far
      */
     public void pack(LoginName login, OutputStream to, LongConsumer progress) throws IOException {
-        PackedAccount.write(
-                to,
-                progress,
-                out -> {
-                    var _ = read(ReadAccountRequest.newBuilder().setWhole(true), login, out);
-                });
+        write(ReadAccountRequest.newBuilder().setWhole(true), login, to, progress);
     }
 
     /** The same with the state that it had at a time, if one is given. */
@@ -99,6 +102,26 @@ public final class AccountMoves {
                                 streams().readPast(PastMail.request(login, at.get())),
                                 ServiceCalls.SILENCE,
                                 out));
+    }
+
+    /** As {@link #pack}, but the file has the same parts with or without a legal hold. */
+    public void packWithinRetention(LoginName login, OutputStream to, LongConsumer progress)
+            throws IOException {
+        write(ReadAccountRequest.newBuilder().setWithinRetention(true), login, to, progress);
+    }
+
+    private void write(
+            ReadAccountRequest.Builder request,
+            LoginName login,
+            OutputStream to,
+            LongConsumer progress)
+            throws IOException {
+        PackedAccount.write(
+                to,
+                progress,
+                out -> {
+                    var _ = read(request, login, out);
+                });
     }
 
     /**
@@ -137,15 +160,15 @@ public final class AccountMoves {
      */
     private <E extends Exception> AccountBeginning agree(
             AccountBeginning.Builder beginning, Terms terms, Parts<E> whole) throws E {
-        AccountParts first =
-                AccountParts.newBuilder()
-                        .setBeginning(
-                                beginning
-                                        .setKeepsRights(terms.keepsRights())
-                                        .clearReplacesDeleted())
-                        .build();
+        beginning
+                .setKeepsRights(terms.keepsRights())
+                .setByOperator(terms.isByOperator())
+                .clearReplacesDeleted();
+        AccountParts first = AccountParts.newBuilder().setBeginning(beginning).build();
         try {
-            if (check(out -> out.accept(first)).getDeleted() == 0) {
+            CheckAccountResponse answer = check(out -> out.accept(first));
+            takesHolds = answer.getTakesHolds();
+            if (answer.getDeleted() == 0) {
                 return beginning.build();
             }
         } catch (StatusRuntimeException e) {
@@ -160,7 +183,8 @@ public final class AccountMoves {
                 check(out -> {
                     out.accept(first);
                     whole.sendTo(it -> {
-                        hasEnd.compareAndSet(false, it.hasEnd());
+                        checkHolds(terms.isByOperator(), it);
+                        hasEnd.compareAndSet(false, isEnd(it));
                         out.accept(it.toBuilder().clearBeginning().clearContents().build());
                     });
                 });
@@ -182,8 +206,31 @@ public final class AccountMoves {
         }
     }
 
+    private static boolean isEnd(AccountParts parts) {
+        return parts.hasEnd() || parts.hasEndUnderHold();
+    }
+
+    /**
+     * Refuses to pass on a legal hold that must not or cannot arrive. Administrators can read the
+     * words, so they name none.
+     */
+    private void checkHolds(boolean isByOperator, AccountParts parts) {
+        if (!parts.getBeginning().getIsUnderHold() && !parts.hasEndUnderHold()) {
+            return;
+        }
+        if (!isByOperator) {
+            throw new MailException(
+                    MailError.CANNOT, "The account cannot be transferred now: ask the operator");
+        }
+        if (!takesHolds) {
+            throw new MailException(
+                    MailError.CANNOT, "this account needs a service of 0.5 or later");
+        }
+    }
+
     /** Gives the service's or the file's beginning the agreed terms. */
     private AccountParts with(AccountBeginning agreed, AccountParts parts) {
+        checkHolds(agreed.getByOperator(), parts);
         if (isEarlier
                 && parts.getContentsList().stream().anyMatch(it -> it.getEmailId() >= LATER_LIFE)) {
             // It would reserve all ids up to this one, for years.
@@ -197,6 +244,7 @@ public final class AccountMoves {
                                 parts.getBeginning().toBuilder()
                                         .setMayBeOutdated(agreed.getMayBeOutdated())
                                         .setKeepsRights(agreed.getKeepsRights())
+                                        .setByOperator(agreed.getByOperator())
                                         .setReplacesDeleted(agreed.getReplacesDeleted()))
                         .build()
                 : parts;
@@ -253,7 +301,7 @@ public final class AccountMoves {
                                 rest.setWhole(true),
                                 login,
                                 parts -> {
-                                    hasEnd.compareAndSet(false, parts.hasEnd());
+                                    hasEnd.compareAndSet(false, isEnd(parts));
                                     both.accept(parts);
                                 });
                 return dropped.after(arrival.finish());

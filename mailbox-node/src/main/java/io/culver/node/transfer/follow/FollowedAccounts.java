@@ -52,6 +52,7 @@ public record FollowedAccounts(
                     MailError.CANNOT,
                     "The account has mail of its own: UIDs can be kept only in a new one");
         }
+        owners.guard().require(entry.account()); // each run drops the past
         // Changes nothing, but refuses a quota without room before any mail is fetched.
         var _ = domains.changeQuota(entry, source.quota(), () -> stored);
         return new FollowRun(this, entry, stored, source, false);

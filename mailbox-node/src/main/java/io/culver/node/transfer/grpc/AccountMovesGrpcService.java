@@ -59,6 +59,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
         this.here = here;
         this.streaming = streaming;
         owners = here.owners();
+        owners.guard().spare(arriving::contains); // their holds and retentions come last
         reader = new AccountReader(owners, here.store(), here.accounts(), here.catalogue());
     }
 
@@ -76,7 +77,10 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
                 responses,
                 out -> {
                     var parts = new AccountPartBatches(out);
-                    if (request.getWhole()) {
+                    if (request.getWithinRetention()) {
+                        reader.readWithinRetention(entry, parts);
+                        parts.flush();
+                    } else if (request.getWhole()) {
                         reader.readToTheEnd(entry, since, known, parts);
                         parts.flush();
                     } else {
@@ -111,6 +115,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     private static CheckAccountResponse encode(ArrivalCheck.Result result) {
         return CheckAccountResponse.newBuilder()
                 .setDeleted(result.deleted().value())
+                .setTakesHolds(true)
                 .setContinuesDeleted(result.continuesDeleted())
                 .build();
     }

@@ -17,6 +17,7 @@ import io.culver.model.EntryHash;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.model.Octets;
 import io.culver.node.record.AccountRecord;
 import io.culver.node.transfer.move.AccountPart;
 import io.culver.proto.IdCodec;
@@ -26,6 +27,7 @@ import io.culver.proto.OctetsCodec;
 import io.culver.proto.mailbox.v1.AccountBeginning;
 import io.culver.proto.mailbox.v1.AccountEnd;
 import io.culver.proto.mailbox.v1.AccountParts;
+import io.culver.proto.mailbox.v1.EndUnderHold;
 import io.culver.proto.mailbox.v1.MovedRetention;
 import io.culver.proto.mailbox.v1.MovedRow;
 import io.culver.proto.mailbox.v1.StoredContent;
@@ -50,6 +52,7 @@ public final class AccountPartCodec {
                     message.setBeginning(
                             AccountBeginning.newBuilder()
                                     .setAccountId(IdCodec.encode(it.account()))
+                                    .setIsUnderHold(it.isUnderHold())
                                     .addAllNames(NameCodec.encode(it.names())));
             case AccountPart.Content it ->
                     message.addContents(
@@ -85,7 +88,17 @@ public final class AccountPartCodec {
                             .setValue(OctetsCodec.encode(row.value()))
                             .setContent(content);
             case AccountPart.Dropped it -> message.setDropped(it.content());
-            case AccountPart.End it -> message.setEnd(encode(it));
+            case AccountPart.End it -> addEnd(it, message);
+        }
+    }
+
+    private static void addEnd(AccountPart.End end, AccountParts.Builder message) {
+        if (end.holds().isPresent()) {
+            message.getEndUnderHoldBuilder()
+                    .setEnd(encode(end))
+                    .setHolds(OctetsCodec.encode(end.holds().get()));
+        } else {
+            message.setEnd(encode(end));
         }
     }
 
@@ -127,15 +140,7 @@ public final class AccountPartCodec {
     /** Passes on the parts of a message in their order. */
     public static void decode(AccountParts message, Consumer<AccountPart> out) {
         if (message.hasBeginning()) {
-            out.accept(
-                    new AccountPart.Beginning(
-                            IdCodec.accountId(message.getBeginning().getAccountId()),
-                            NameCodec.loginNames(message.getBeginning().getNamesList()),
-                            new AccountPart.Terms(
-                                    message.getBeginning().getMayBeOutdated(),
-                                    message.getBeginning().getKeepsRights(),
-                                    NumberCodec.modSeq(
-                                            message.getBeginning().getReplacesDeleted()))));
+            out.accept(decode(message.getBeginning()));
         }
         for (StoredContent it : message.getContentsList()) {
             out.accept(
@@ -172,8 +177,25 @@ public final class AccountPartCodec {
             out.accept(new AccountPart.Dropped(message.getDropped()));
         }
         if (message.hasEnd()) {
-            out.accept(decode(message.getEnd()));
+            out.accept(decode(message.getEnd(), Optional.empty()));
+        } else if (message.hasEndUnderHold()) {
+            EndUnderHold it = message.getEndUnderHold();
+            out.accept(decode(it.getEnd(), Optional.of(OctetsCodec.decode(it.getHolds()))));
         }
+    }
+
+    private static AccountPart.Beginning decode(AccountBeginning it) {
+        var terms =
+                new AccountPart.Terms(
+                        it.getMayBeOutdated(),
+                        it.getKeepsRights(),
+                        NumberCodec.modSeq(it.getReplacesDeleted()),
+                        it.getByOperator());
+        return new AccountPart.Beginning(
+                IdCodec.accountId(it.getAccountId()),
+                NameCodec.loginNames(it.getNamesList()),
+                it.getIsUnderHold(),
+                terms);
     }
 
     private static AccountPart.Row decode(MovedRow row) {
@@ -187,7 +209,7 @@ public final class AccountPartCodec {
         }
     }
 
-    private static AccountPart.End decode(AccountEnd end) {
+    private static AccountPart.End decode(AccountEnd end, Optional<Octets> holds) {
         return new AccountPart.End(
                 record(end),
                 new ModSeq(end.getHead()),
@@ -195,7 +217,8 @@ public final class AccountPartCodec {
                 present(end.getCheckpointRoot())
                         .map(IdCodec::uuid)
                         .map(ObjectId::new)
-                        .map(root -> new Checkpoint(new ModSeq(end.getCheckpoint()), root)));
+                        .map(root -> new Checkpoint(new ModSeq(end.getCheckpoint()), root)),
+                holds);
     }
 
     /** Decodes what {@link #encode(AccountRecord)} has encoded. */

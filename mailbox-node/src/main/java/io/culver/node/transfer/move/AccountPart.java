@@ -20,7 +20,8 @@ import java.util.Set;
 /** A part of an account that is moved. Octets are as they are stored, with their checksums. */
 public sealed interface AccountPart {
     /** The first part. */
-    record Beginning(AccountId account, Set<LoginName> names, Terms terms) implements AccountPart {
+    record Beginning(AccountId account, Set<LoginName> names, boolean isUnderHold, Terms terms)
+            implements AccountPart {
         public Beginning {
             names = Set.copyOf(names);
         }
@@ -32,9 +33,11 @@ public sealed interface AccountPart {
      * @param mayBeOutdated whether the account may have gone on from this state
      * @param keepsRights see {@link ForeignRights}
      * @param replaces the last change of the deleted account that is removed for it; or zero
+     * @param isByOperator false if an administrator brings it
      */
-    record Terms(boolean mayBeOutdated, boolean keepsRights, ModSeq replaces) {
-        static final Terms NONE = new Terms(false, false, ModSeq.ZERO);
+    record Terms(
+            boolean mayBeOutdated, boolean keepsRights, ModSeq replaces, boolean isByOperator) {
+        static final Terms NONE = new Terms(false, false, ModSeq.ZERO, false);
     }
 
     /**
@@ -79,12 +82,14 @@ public sealed interface AccountPart {
      * @param head last entry of the log
      * @param hash of that entry; absent if there is none
      * @param record its pages of UIDLs are not encoded, as they have come before
+     * @param holds its legal holds, as {@link CarriedHolds} encodes them
      */
     record End(
             AccountRecord record,
             ModSeq head,
             Optional<EntryHash> hash,
-            Optional<Checkpoint> checkpoint)
+            Optional<Checkpoint> checkpoint,
+            Optional<Octets> holds)
             implements AccountPart {
         public DirectoryEntry entry() {
             return record.entry();

@@ -12,6 +12,7 @@ import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.AccountSnapshot;
+import io.culver.mailbox.owner.RestorablePast;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.MetaPage;
@@ -31,6 +32,7 @@ import io.culver.node.record.DeclaredRows;
 import io.culver.storage.catalogue.Catalogue;
 import io.culver.storage.catalogue.Fate;
 import io.culver.storage.catalogue.Section;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -51,6 +53,7 @@ public final class AccountReader {
     private final Store store;
     private final AccountStore accounts;
     private final DeclaredRows rows;
+    private final CarriedHolds holds;
 
     public AccountReader(
             AccountOwners owners, Store store, AccountStore accounts, Catalogue catalogue) {
@@ -58,6 +61,7 @@ public final class AccountReader {
         this.store = store;
         this.accounts = accounts;
         rows = new DeclaredRows(accounts.registry(), catalogue);
+        holds = new CarriedHolds(accounts.registry());
     }
 
     /**
@@ -77,9 +81,12 @@ public final class AccountReader {
 
     private ModSeq readContents(DirectoryEntry entry, ModSeq since, Consumer<AccountPart> out) {
         AccountId account = entry.account();
-        NamedContents named = NamedContents.of(owners.owner(account), since);
+        NamedContents named =
+                head(account).isClosed()
+                        ? NamedContents.of(owners.shipped(account)::replay, since)
+                        : NamedContents.of(owners.owner(account), since);
         if (since.equals(ModSeq.ZERO)) {
-            out.accept(new AccountPart.Beginning(account, entry.names(), AccountPart.Terms.NONE));
+            out.accept(beginning(entry, holds.read(account).isPresent()));
         }
         readContents(account, named.emails(), out);
         return named.upTo();
@@ -154,9 +161,27 @@ public final class AccountReader {
                 piece.clear();
                 first = next;
             }
-            piece.add(store.blobs().get(account, email, meta.blob().id(), next));
+            Optional<Octets> chunk = chunk(account, email, meta.blob().id(), next);
+            if (chunk.isEmpty()) {
+                break;
+            }
+            piece.add(chunk.get());
         }
         out.accept(new AccountPart.Content(email, meta, first, piece));
+    }
+
+    /**
+     * A deletion that was interrupted can leave part of a message, and a legal hold keeps it so.
+     */
+    private Optional<Octets> chunk(AccountId account, EmailId email, BlobId blob, int number) {
+        try {
+            return Optional.of(store.blobs().get(account, email, blob, number));
+        } catch (MailException failure) {
+            if (failure.error() != MailError.NO_SUCH_MESSAGE || !owners.guard().keeps(account)) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
     }
 
     /**
@@ -175,7 +200,7 @@ public final class AccountReader {
                 if (failure.isPresent()) {
                     throw failure.get();
                 }
-                readRecord(entry, head, out);
+                readRecord(entry, head, holds.read(account), out);
                 return;
             }
             if (attempt == CheckpointLimits.LOAD_ATTEMPTS) {
@@ -192,26 +217,57 @@ public final class AccountReader {
     public void readState(DirectoryEntry entry, AccountState state, Consumer<AccountPart> out) {
         AccountId account = entry.account();
         AccountSnapshot snapshot = owners.shipped(account).snapshot(state);
-        out.accept(new AccountPart.Beginning(account, entry.names(), AccountPart.Terms.NONE));
+        out.accept(beginning(entry, holds.read(account).isPresent()));
         readContents(account, NewContents.of(state), out);
+        Instant time = state.window().lastTime().orElse(Instant.MIN);
+        readSnapshot(entry, snapshot, holds.read(account, time), out);
+    }
+
+    /**
+     * Reads an account with the past that its user can restore, and nothing that could reveal a
+     * legal hold.
+     */
+    public void readWithinRetention(DirectoryEntry entry, Consumer<AccountPart> out) {
+        AccountId account = entry.account();
+        out.accept(beginning(entry, false));
+        RestorablePast past = owners.restorablePast(account);
+        AccountSnapshot snapshot =
+                past.encode(
+                        (id, octets) -> out.accept(new AccountPart.CheckpointObject(id, octets)));
+        readContents(account, past.emails(), out);
+        var _ = owners.statuses().of(account); // fails if it was deleted meanwhile
+        readSnapshot(entry, snapshot, Optional.empty(), out);
+    }
+
+    private static AccountPart.Beginning beginning(DirectoryEntry entry, boolean isUnderHold) {
+        return new AccountPart.Beginning(
+                entry.account(), entry.names(), isUnderHold, AccountPart.Terms.NONE);
+    }
+
+    private void readSnapshot(
+            DirectoryEntry entry,
+            AccountSnapshot snapshot,
+            Optional<Octets> carried,
+            Consumer<AccountPart> out) {
+        ModSeq seq = snapshot.checkpoint().seq();
         snapshot.objects()
                 .forEach((id, octets) -> out.accept(new AccountPart.CheckpointObject(id, octets)));
-        out.accept(new AccountPart.Entries(state.seq(), List.of(snapshot.entry())));
-        readRecord(
-                entry,
+        out.accept(new AccountPart.Entries(seq, List.of(snapshot.entry())));
+        var head =
                 new Head(
-                        state.seq(),
+                        seq,
                         Optional.empty(),
                         Optional.of(EntryHash.of(snapshot.entry())),
                         Optional.of(snapshot.checkpoint()),
-                        state.seq()),
-                out);
+                        seq);
+        readRecord(entry, head, carried, out);
     }
 
+    /** A deleted account may be losing its contents, unless it is under legal hold. */
     private Head head(AccountId account) {
         return store.accountLog()
                 .head(account)
-                .filter(it -> !it.isClosed())
+                .filter(it -> !it.isClosed() || owners.guard().keeps(account))
                 .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, "No such account"));
     }
 
@@ -268,7 +324,8 @@ public final class AccountReader {
     }
 
     /** Reads all that is neither log nor mail, and ends the account. */
-    private void readRecord(DirectoryEntry entry, Head head, Consumer<AccountPart> out) {
+    private void readRecord(
+            DirectoryEntry entry, Head head, Optional<Octets> carried, Consumer<AccountPart> out) {
         AccountId account = entry.account();
         for (Section section : rows.sections(it -> it.pack() == Fate.Pack.CARRIED)) {
             rows.of(account, section)
@@ -284,6 +341,7 @@ public final class AccountReader {
         }
         AccountRecord record = new AccountRecords(store, accounts).read(entry);
         record.uidls().forEach(it -> out.accept(new AccountPart.UidlPage(it)));
-        out.accept(new AccountPart.End(record, head.seq(), head.hash(), head.checkpoint()));
+        out.accept(
+                new AccountPart.End(record, head.seq(), head.hash(), head.checkpoint(), carried));
     }
 }

@@ -16,6 +16,7 @@ import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.Store;
@@ -189,11 +190,14 @@ public final class AccountWriter implements Arrival {
     }
 
     private void removeAll(AccountId id) {
+        here.holds().withdrawUnconfirmed(id);
+        owners.guard().require(id);
         if (store.accountLog().head(id).isPresent()) {
             owners.statuses().close(id);
         }
         owners.retention().remove(id, () -> {});
-        var contents = new DeleteContents(store.messages(), store.blobs());
+        ContentDeleter contents =
+                owners.guard().deleter(new DeleteContents(store.messages(), store.blobs()));
         unreserved.stream()
                 .mapToObj(EmailId::new)
                 .gather(Gatherers.windowFixed(RetentionLimits.SWEPT_AT_ONCE))
@@ -259,7 +263,7 @@ public final class AccountWriter implements Arrival {
         finishWrites(); // the append makes them durable
         if (log == null) {
             owners.statuses().close(id);
-            log = new ArrivingLog(id, store.accountLog(), random);
+            log = new ArrivingLog(id, store.accountLog(), here);
         }
         log.append(entries);
     }
@@ -276,7 +280,7 @@ public final class AccountWriter implements Arrival {
         log.finish(end);
         // Fails unless the whole state and the log fit together.
         AccountState state = owners.owner(id).current();
-        here.check(end.entry(), state);
+        here.check(end, terms, state);
         if (replies != null) {
             replies.link(state);
         }
@@ -290,7 +294,9 @@ public final class AccountWriter implements Arrival {
         AclIdentifiers.shares(owners.owner(id).current())
                 .recordIn(accounts.sharing(), id, end.entry().login());
         write(end.record());
+        end.holds().ifPresent(it -> here.holds().place(id, it));
         open(end.entry());
+        end.holds().ifPresent(_ -> here.holds().confirm(id));
     }
 
     private void write(AccountRecord record) {

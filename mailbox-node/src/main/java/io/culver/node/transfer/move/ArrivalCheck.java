@@ -32,7 +32,11 @@ public final class ArrivalCheck implements Arrival {
     private final Set<ObjectId> existing = new HashSet<>();
     private final List<ObjectId> added = new ArrayList<>();
 
-    private record Begun(AccountId account, Optional<EntryId> deleted, ArrivingLog log) {}
+    private record Begun(
+            AccountId account,
+            AccountPart.Terms terms,
+            Optional<EntryId> deleted,
+            ArrivingLog log) {}
 
     /** Null before the beginning has arrived. */
     private @Nullable Begun begun;
@@ -78,7 +82,12 @@ public final class ArrivalCheck implements Arrival {
             throw new MailException(MailError.INVALID, "One account at a time");
         }
         AccountId id = beginning.account();
-        begun = new Begun(id, here.check(beginning), new ArrivingLog(id, log, here.random()));
+        begun =
+                new Begun(
+                        id,
+                        beginning.terms(),
+                        here.check(beginning),
+                        new ArrivingLog(id, log, here));
         log.create(id);
         existing.addAll(here.store().snapshots().list(id));
     }
@@ -94,7 +103,7 @@ public final class ArrivalCheck implements Arrival {
     private void end(AccountPart.End end) {
         begun().log().finish(end);
         WholeState arriving = here.owners().wholeState(begun().account(), log);
-        here.check(end.entry(), arriving.read().state());
+        here.check(end, begun().terms(), arriving.read().state());
         continuesDeleted = begun().deleted().filter(arriving::has).isPresent();
     }
 
@@ -107,6 +116,9 @@ public final class ArrivalCheck implements Arrival {
 
     @Override
     public void discard() {
+        if (added.isEmpty() || here.owners().guard().keeps(begun().account())) {
+            return; // the account may have arrived meanwhile, with these very objects
+        }
         // What a failure leaves is deleted with the deleted account, or by its next checkpoints.
         added.stream()
                 .gather(Gatherers.windowFixed(MailboxLimits.IDS_PER_CALL))

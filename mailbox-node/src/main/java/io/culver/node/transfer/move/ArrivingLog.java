@@ -3,6 +3,7 @@ package io.culver.node.transfer.move;
 import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.Commit;
@@ -25,16 +26,18 @@ import org.jspecify.annotations.Nullable;
 final class ArrivingLog {
     private final AccountId account;
     private final AccountLog log;
+    private final DeletionGuard guard;
     private final RandomGenerator random;
 
     /** Null before the first entry. */
     private @Nullable Head head;
 
     /** Replaces the log that the account has here, which must be closed. */
-    ArrivingLog(AccountId account, AccountLog log, RandomGenerator random) {
+    ArrivingLog(AccountId account, AccountLog log, Destination here) {
         this.account = account;
         this.log = log;
-        this.random = random;
+        guard = here.owners().guard();
+        random = here.random();
     }
 
     /** Appends entries. If they do not follow the last one, the log begins anew with them. */
@@ -60,7 +63,7 @@ final class ArrivingLog {
 
     private Head begin(AccountPart.Entries part) {
         log.close(account);
-        log.delete(account);
+        guard.deleteLog(log, account);
         var floor = new ModSeq(part.first().value() - 1);
         EntryHash hash = EntryCodec.decode(part.entries().getFirst()).predecessor();
         Head beginning =

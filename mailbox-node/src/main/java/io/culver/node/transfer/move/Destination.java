@@ -27,6 +27,7 @@ public record Destination(
         AccountStore accounts,
         Catalogue catalogue,
         AccountLives lives,
+        ArrivingHolds holds,
         Executor threads,
         Clock clock,
         RandomGenerator random) {
@@ -46,12 +47,34 @@ public record Destination(
         if (earlier.filter(it -> !it.isClosed()).isPresent() && isListed(id)) {
             throw isHere();
         }
+        requireReplaceable(id, earlier, beginning.terms());
+        if (beginning.isUnderHold()) {
+            holds.requireWelcome(beginning.terms());
+        }
         return earlier.filter(it -> it.isClosed() && canBeUndeleted(id))
                 .flatMap(head -> head.hash().map(it -> new EntryId(head.seq(), it)));
     }
 
+    /** An arrival deletes all that is stored under its id. */
+    private void requireReplaceable(AccountId id, Optional<Head> earlier, AccountPart.Terms terms) {
+        boolean isDeleted = earlier.filter(Head::isClosed).isPresent();
+        if (isDeleted && !terms.isByOperator() && owners.guard().isPaused()) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "This store was restored: until a week after its adoption, only a command on its machines replaces a deleted account");
+        }
+        if (!terms.isByOperator() || !holds.areUnconfirmed(id)) {
+            owners.guard().require(id);
+        }
+    }
+
     /** Fails if the account cannot be used here. */
-    void check(DirectoryEntry entry, AccountState state) {
+    void check(AccountPart.End end, AccountPart.Terms terms, AccountState state) {
+        DirectoryEntry entry = end.entry();
+        if (end.holds().isPresent()) {
+            holds.requireWelcome(terms);
+            var _ = CarriedHolds.decode(end.holds().get());
+        }
         entry.names().forEach(it -> requireFree(it, entry.account()));
         if (!state.lives().equals(Lives.FIRST)) {
             lives.requireKnownEverywhere("An account that was restored or resynchronized");
@@ -87,6 +110,7 @@ public record Destination(
                         isFound.compareAndSet(
                                 false,
                                 it.entry().account().equals(id)
+                                        && !it.isErased()
                                         && owners.retention().isWithin(id, it.time())));
         return isFound.get();
     }

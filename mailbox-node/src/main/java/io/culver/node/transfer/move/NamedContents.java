@@ -6,6 +6,7 @@ import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.PastVisitor;
 import io.culver.model.ModSeq;
+import java.util.function.Function;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -23,8 +24,13 @@ record NamedContents(Roaring64Bitmap emails, ModSeq upTo) {
                 return new NamedContents(added.emails(), added.upTo());
             }
         }
+        return of(owner::replayAll, since);
+    }
+
+    /** The same for the entries that this replay shows. */
+    static NamedContents of(Function<PastVisitor, AccountState> replay, ModSeq since) {
         var past = new Past(since);
-        AccountState now = owner.replayAll(past);
+        AccountState now = replay.apply(past);
         if (since.equals(ModSeq.ZERO)) {
             past.emails.or(NewContents.of(now));
         }
