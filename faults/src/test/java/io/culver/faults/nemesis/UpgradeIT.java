@@ -1,12 +1,17 @@
 package io.culver.faults.nemesis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.faults.history.Event;
 import io.culver.faults.invariant.Checker;
 import io.culver.faults.invariant.Verdict;
 import io.culver.faults.storm.StormSetting;
+import io.culver.model.LoginName;
+import io.culver.model.MailException;
+import io.culver.node.hold.AddHold;
+import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
 import io.culver.testkit.proof.ProofGroup;
@@ -69,8 +74,21 @@ class UpgradeIT {
         try (StormCluster cluster = start(version, earlier)) {
             new StormRun(cluster, setting(cluster, OPERATIONS), Duration.ZERO, history::add)
                     .repeat(List.of(), Duration.ZERO);
+            assertNoHoldIsPlaced(cluster);
         }
         check(List.copyOf(history));
+    }
+
+    /** The earlier node would sweep. */
+    private static void assertNoHoldIsPlaced(StormCluster cluster) {
+        AddHold hold = AddHold.of("order-17", new LoginName(StormSetting.user(0)));
+        try (AdministrationClient later =
+                AdministrationClient.open(cluster.mailboxes().getLast().data())) {
+            MailException refusal = assertThrows(MailException.class, () -> later.run(hold));
+            assertTrue(
+                    String.valueOf(refusal.getMessage()).contains("must wait until mailbox node"),
+                    refusal::getMessage);
+        }
     }
 
     /** In the order of docs/operating/upgrading.md: mailbox nodes, search nodes, front ends. */

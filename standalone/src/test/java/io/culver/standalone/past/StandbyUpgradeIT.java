@@ -1,7 +1,12 @@
 package io.culver.standalone.past;
 
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.node.hold.AddHold;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
@@ -10,6 +15,7 @@ import io.culver.testkit.proof.ProofGroup;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two sites of the last release are upgraded as the manual says: the standby first. */
@@ -44,5 +50,50 @@ class StandbyUpgradeIT {
                 standby.run("account", "verify", "--all", "--content");
             }
         }
+    }
+
+    /**
+     * In the wrong order, the last release is left as a standby and as a target, where it would
+     * sweep.
+     */
+    @Test
+    void noLegalHoldGetsToTheLastRelease(@TempDir Path folder) throws Exception {
+        EarlierVersion last = EarlierVersion.last();
+        var primary = new PastSite(folder, "primary");
+        var standby = new PastSite(folder, "standby");
+        var target = new PastSite(folder, "target");
+        var restored = new PastSite(folder, "restored");
+        var ada = new LoginName("ada");
+        String pack = folder.resolve("ada.culver").toString();
+        try (CulverProcess _ = primary.start();
+                AdministrationClient administration = AdministrationClient.open(primary.data)) {
+            administration.addAccount(ada, Secret.of("correct horse"));
+            try (CulverProcess _ = standby.start(last)) {
+                standby.follow(primary, last);
+                standby.awaitAllChanges();
+                assertRefused(
+                        "must wait until the standby",
+                        () -> administration.run(AddHold.of("order-17", ada)));
+            }
+            primary.run("site", "remove", "north");
+            primary.run("hold", "add", "order-17", "ada");
+            primary.run("account", "pack", "ada", pack);
+            primary.run("backup", restored.data.resolve("store").toString());
+            try (CulverProcess _ = target.start(last)) {
+                assertRefused(
+                        "0.5 or later",
+                        () -> primary.run("account", "move", "ada", "--to=" + target.data));
+                assertRefused(
+                        "end of the account is missing",
+                        () -> target.run(last, "account", "unpack", pack));
+            }
+        }
+        assertRefused("newer Culver", () -> primary.start(last).close());
+        assertRefused("newer Culver", () -> restored.start(last).close());
+    }
+
+    private static void assertRefused(String words, Executable step) {
+        String refusal = String.valueOf(assertThrows(Throwable.class, step).getMessage());
+        assertTrue(refusal.contains(words), refusal);
     }
 }
