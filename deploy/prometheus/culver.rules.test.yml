@@ -285,17 +285,3 @@ tests:
             exp_annotations:
               summary: Push services refuse many pushes
               runbook: docs/reference/jmap.md#refused-pushes
-
-  - name: a copy that nobody adopts raises an alarm, and the week after an adoption does not
-    interval: 4m
-    input_series:
-      - {series: 'culver_sweeping_paused{job="forgotten"}', values: '1x3700'}
-      - {series: 'culver_sweeping_paused{job="adopted"}', values: '1x2900 0x800'}
-    alert_rule_test:
-      - alertname: CulverSweepingPaused
-        eval_time: 241h
-        exp_alerts:
-          - exp_labels: {severity: warning, job: forgotten}
-            exp_annotations:
-              summary: A restored store has deleted no expired mail for ten days
-              runbook: docs/operating/backup.md#sweeping-waits

@@ -1,5 +1,7 @@
 package io.culver.node.task;
 
+import static io.culver.node.task.TargetAnswers.checks;
+import static io.culver.node.task.TargetAnswers.peers;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,11 +16,9 @@ import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.memory.MemoryStore;
-import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.model.Release;
@@ -36,17 +36,9 @@ import io.culver.node.transfer.grpc.AccountPartBatches;
 import io.culver.node.transfer.move.AccountReader;
 import io.culver.node.transfer.move.ArrivingHolds;
 import io.culver.node.transfer.move.MoveSections;
-import io.culver.proto.mailbox.v1.CheckAccountResponse;
 import io.culver.transfer.grpc.AccountMoves;
 import io.culver.transfer.grpc.RemoteService;
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
-import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
-import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,8 +52,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -441,63 +431,5 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
         refuses(MailError.CANNOT, () -> followed.beginCopying(entry, source));
 
         assertTrue(has(home, email));
-    }
-
-    /** One other node, which reports this release whenever 0.5 is required. */
-    private static Peers peers(Supplier<Release> release) {
-        return new Peers() {
-            @Override
-            public boolean belongsElsewhere(AccountId account) {
-                return false;
-            }
-
-            @Override
-            public void announce(AccountId account, ModSeq seq) {}
-
-            @Override
-            public boolean sweep(AccountId account) {
-                return false;
-            }
-
-            @Override
-            public void onMove(Runnable listener) {}
-
-            @Override
-            public void require(Release needed, String use) {
-                if (needed == Release.V0_5 && release.get().isBefore(needed)) {
-                    throw new MailException(MailError.CANNOT, use + " needs " + needed);
-                }
-            }
-        };
-    }
-
-    /** Changes the responses to CheckAccount. */
-    private static ClientInterceptor checks(UnaryOperator<CheckAccountResponse> change) {
-        return new ClientInterceptor() {
-            @Override
-            public <Q, R> ClientCall<Q, R> interceptCall(
-                    MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-                return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
-                    @Override
-                    public void start(ClientCall.Listener<R> listener, Metadata headers) {
-                        super.start(changing(listener, change), headers);
-                    }
-                };
-            }
-        };
-    }
-
-    private static <R> ClientCall.Listener<R> changing(
-            ClientCall.Listener<R> listener, UnaryOperator<CheckAccountResponse> change) {
-        return new SimpleForwardingClientCallListener<>(listener) {
-            @Override
-            @SuppressWarnings("unchecked") // it has the type of the original
-            public void onMessage(R message) {
-                super.onMessage(
-                        message instanceof CheckAccountResponse it
-                                ? (R) change.apply(it)
-                                : message);
-            }
-        };
     }
 }
