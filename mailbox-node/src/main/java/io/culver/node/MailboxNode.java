@@ -219,17 +219,7 @@ public final class MailboxNode implements AutoCloseable {
         past = PastTopic.of(core, access, consent);
         expiry = ExpiryTopic.of(core, settings.standardExpiry());
         listing = ListingTopic.of(core, access, walks.accounts().jobs());
-        transfers =
-                TransferTopic.of(
-                        core,
-                        NodeCatalogue.ALL,
-                        files.files(),
-                        process,
-                        settings.outside(),
-                        settings.sieve(),
-                        walks.accounts(),
-                        history.trail(),
-                        () -> holds().sites());
+        transfers = newTransferTopic();
         sites =
                 new SiteTopic(
                         core,
@@ -312,6 +302,19 @@ public final class MailboxNode implements AutoCloseable {
                         new StandbyHolds(site, core.node().clock(), core.node().threads()::pause),
                         () -> site.site().known().serves());
         return new HoldTopic(core, settings.fourEyes(), neighbours);
+    }
+
+    private TransferTopic newTransferTopic() {
+        return TransferTopic.of(
+                core,
+                NodeCatalogue.ALL,
+                files.files(),
+                process,
+                settings.outside(),
+                settings.sieve(),
+                walks.accounts(),
+                history.trail(),
+                () -> holds().sites());
     }
 
     private SieveTopic newSieveTopic() {

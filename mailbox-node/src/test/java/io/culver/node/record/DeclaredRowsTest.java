@@ -62,6 +62,8 @@ class DeclaredRowsTest {
         Set<Registry.Row> expected = all();
         expected.add(row("site-used-000", ADA)); // keeps a rescue from bringing Ada back
         expected.add(row("administrator-account", ADA)); // its topic deletes it
+        expected.add(row("hold-000", ADA)); // only a release ends these
+        expected.add(row("lingering-hold-000", ADA));
         fill(ADA);
 
         rows.erase(ADA, Erasure.WITH_MAIL);
