@@ -30,6 +30,7 @@ import io.culver.node.group.GroupTopic;
 import io.culver.node.grpc.ExportedMessages;
 import io.culver.node.grpc.OperationsGrpcService;
 import io.culver.node.hold.HoldTopic;
+import io.culver.node.hold.evidence.EvidenceTopic;
 import io.culver.node.jmap.JmapTopic;
 import io.culver.node.lastbackup.LastBackupTopic;
 import io.culver.node.listing.ListingTopic;
@@ -85,6 +86,7 @@ public final class MailboxNode implements AutoCloseable {
                     topic(TransferTopic.COMMANDS, it -> it.transfers),
                     topic(SiteTopic.COMMANDS, it -> it.sites),
                     topic(HoldTopic.COMMANDS, it -> it.holds),
+                    topic(EvidenceTopic.COMMANDS, MailboxNode::newEvidenceTopic),
                     topic(AccountTopic.COMMANDS, MailboxNode::newAccountTopic),
                     topic(DomainTopic.COMMANDS, it -> it.domains),
                     topic(AttentionTopic.COMMANDS, it -> AttentionTopic.of(it.core)),
@@ -315,6 +317,10 @@ public final class MailboxNode implements AutoCloseable {
                 walks.accounts(),
                 history.trail(),
                 () -> holds().sites());
+    }
+
+    private EvidenceTopic newEvidenceTopic() {
+        return EvidenceTopic.of(core, holds.approvals(), files.files(), process.data());
     }
 
     private SieveTopic newSieveTopic() {

@@ -285,9 +285,20 @@ public final class Access {
         }
     }
 
-    /** Returns the caller, if they may upload or download files. */
+    /** Fails unless the caller has the right that this file needs. */
+    public static void requireReadable(Caller caller, StoredFile file, StoredFiles files) {
+        Right needed = files.rightToRead(file);
+        if (!caller.rights().contains(needed)) {
+            throw denied("this file needs the right " + TextForms.format(needed));
+        }
+    }
+
+    /** Returns the caller, if they may upload or download some files. */
     public static Caller requireFiles(Caller caller, boolean isUpload) {
         requireToken(caller);
+        if (!isUpload && caller.rights().contains(Right.HOLDS)) {
+            return caller;
+        }
         if (!caller.rights().contains(Right.CONTENT) || (isUpload && caller.isReadOnly())) {
             throw denied("files need the right content, and uploads the right to make changes");
         }

@@ -72,6 +72,12 @@ public @interface Description {
     boolean units() default false;
 
     /**
+     * Whether its command always starts a task, and then writes the task's file to {@code
+     * --output}.
+     */
+    boolean makesFile() default false;
+
+    /**
      * Whether only the console or another command calls it. Then it has no command and no route.
      */
     boolean isForConsole() default false;

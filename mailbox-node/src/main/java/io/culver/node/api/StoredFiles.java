@@ -43,6 +43,12 @@ public interface StoredFiles {
      */
     Writer create(Caller owner, String name, Set<DomainName> domains);
 
+    /** The same for a file that only its owner may use, and only while they have this right. */
+    Writer createPrivate(Caller owner, String name, Right right);
+
+    /** The right without which nobody may download the file. */
+    Right rightToRead(StoredFile file);
+
     /** Fails with {@code PERMISSION_DENIED} if the file exists, and is not for this caller. */
     void requireAccess(Caller caller, StoredFile file);
 

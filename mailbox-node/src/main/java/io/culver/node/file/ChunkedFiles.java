@@ -47,6 +47,7 @@ public final class ChunkedFiles implements StoredFiles {
      * @param chunks more than this many do not exist
      * @param size absent while the file is written
      * @param domains as in {@link StoredFiles#create(Caller, String, Set)}
+     * @param privateRight present if it was made by {@link StoredFiles#createPrivate}
      */
     public record Row(
             String owner,
@@ -54,7 +55,8 @@ public final class ChunkedFiles implements StoredFiles {
             int chunks,
             Optional<Long> size,
             Instant expires,
-            List<DomainName> domains) {}
+            List<DomainName> domains,
+            Optional<Right> privateRight) {}
 
     /** The names of the files of a caller other than the operator, and maybe of deleted ones. */
     public record Owned(List<String> files) {}
@@ -84,6 +86,23 @@ public final class ChunkedFiles implements StoredFiles {
 
     @Override
     public Writer create(Caller owner, String name, Set<DomainName> domains) {
+        return create(owner, name, domains, Optional.empty());
+    }
+
+    @Override
+    public Writer createPrivate(Caller owner, String name, Right right) {
+        return create(owner, name, Set.of(), Optional.of(right));
+    }
+
+    @Override
+    public Right rightToRead(StoredFile file) {
+        return rows.find(new FileCipher(file).name())
+                .flatMap(Row::privateRight)
+                .orElse(Right.CONTENT);
+    }
+
+    private Writer create(
+            Caller owner, String name, Set<DomainName> domains, Optional<Right> privateRight) {
         Collection<Row> own = listed(owner.key()).values();
         if (own.size() >= FileLimits.FILES) {
             throw new MailException(
@@ -96,6 +115,7 @@ public final class ChunkedFiles implements StoredFiles {
                 owner.key(),
                 LogText.of(name, FileLimits.NAME_LENGTH),
                 List.copyOf(domains),
+                privateRight,
                 FileLimits.OCTETS - used);
     }
 
@@ -112,6 +132,7 @@ public final class ChunkedFiles implements StoredFiles {
                 UPLOADER + user,
                 "upload",
                 List.of(),
+                Optional.empty(),
                 MailboxLimits.MESSAGE_SIZE.octets());
     }
 
@@ -143,7 +164,8 @@ public final class ChunkedFiles implements StoredFiles {
         boolean hasDomains =
                 !row.domains().isEmpty() && row.domains().stream().allMatch(caller::has);
         return row.owner().equals(caller.key())
-                || (caller.rights().contains(Right.CONTENT)
+                || (row.privateRight().isEmpty()
+                        && caller.rights().contains(Right.CONTENT)
                         && (hasDomains || caller.rights().contains(Right.SYSTEM)));
     }
 
@@ -267,6 +289,7 @@ public final class ChunkedFiles implements StoredFiles {
         private final String owner;
         private final String name;
         private final List<DomainName> domains;
+        private final Optional<Right> privateRight;
         private final long room;
         private final ByteBuffer chunk = ByteBuffer.allocate(FileLimits.CHUNK_OCTETS);
         private int chunks;
@@ -274,7 +297,13 @@ public final class ChunkedFiles implements StoredFiles {
         private boolean isOver;
 
         ChunkWriter(
-                FileCipher cipher, String owner, String name, List<DomainName> domains, long room) {
+                FileCipher cipher,
+                String owner,
+                String name,
+                List<DomainName> domains,
+                Optional<Right> privateRight,
+                long room) {
+            this.privateRight = privateRight;
             this.domains = domains;
             this.cipher = cipher;
             this.owner = owner;
@@ -317,7 +346,8 @@ public final class ChunkedFiles implements StoredFiles {
                             count,
                             octets,
                             clock.instant().plus(FileLimits.AGE),
-                            domains);
+                            domains,
+                            privateRight);
             rows.put(cipher.name(), row);
             if (chunks == 0) {
                 changeList(owner, names -> names.add(cipher.name()));

@@ -261,6 +261,7 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
         try {
             files.requireAccess(caller, new StoredFile(key));
             StoredFiles.Entry entry = files.describe(new StoredFile(key));
+            Access.requireReadable(caller, new StoredFile(key), files);
             out.accept(
                     DownloadResponse.newBuilder()
                             .setName(entry.name())

@@ -54,8 +54,12 @@ public record ChangeAuthor(
      * the devices of people who may be of another one.
      */
     static Function<Author, ChangeAuthor> shownTo(Call<PastTopic> on, AccountId account) {
-        Caller caller = on.caller();
-        Access access = on.topic().access();
+        return shownTo(on.caller(), on.topic().access(), account);
+    }
+
+    /** The same outside of this topic. */
+    public static Function<Author, ChangeAuthor> shownTo(
+            Caller caller, Access access, AccountId account) {
         return author -> {
             boolean isActing =
                     author.origin() instanceof Origin.Login login

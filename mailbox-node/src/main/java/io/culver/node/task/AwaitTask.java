@@ -63,6 +63,8 @@ public record AwaitTask(
                     "task "
                             + task
                             + (result.state().hasEnded() ? " is not done" : " has not ended yet"));
+        } else if (result.isIncomplete()) {
+            out.failure("the result of task " + task + " is incomplete");
         }
     }
 }

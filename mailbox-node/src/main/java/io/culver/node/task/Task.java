@@ -55,7 +55,15 @@ public record Task(
         return resultAs(WithFile.class).flatMap(WithFile::file);
     }
 
-    String stateText() {
+    /** What the results of operations that can leave something out have in common. */
+    public record WithVerdict(Optional<Boolean> complete) {}
+
+    /** Whether its result says that something is left out. */
+    public boolean isIncomplete() {
+        return !resultAs(WithVerdict.class).flatMap(WithVerdict::complete).orElse(true);
+    }
+
+    public String stateText() {
         if (state == TaskState.RUNNING && cancelRequested) {
             return "being cancelled";
         }

@@ -10,6 +10,7 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.OperationType;
 import io.culver.node.api.RawJson;
 import io.culver.node.api.RecordJson;
+import io.culver.node.api.Right;
 import java.util.Optional;
 
 /**
@@ -61,6 +62,9 @@ record VisibleTasks(Call<TaskTopic> on) {
     private Optional<Operation<?, ?>> allowed(TaskRow row, Caller caller) {
         try {
             Operation<?, ?> operation = TaskArguments.read(on.topic().dispatcher(), row.work());
+            if (isPrivate(operation) && !row.work().caller().equals(caller.key())) {
+                return Optional.empty();
+            }
             on.topic().access().check(operation, caller);
             return Optional.of(operation);
         } catch (MailException e) {
@@ -69,6 +73,11 @@ record VisibleTasks(Call<TaskTopic> on) {
             }
             return Optional.empty();
         }
+    }
+
+    /** A search or an export under legal hold was approved for one officer. */
+    private static boolean isPrivate(Operation<?, ?> operation) {
+        return OperationType.of(operation).description().right() == Right.HOLDS;
     }
 
     /** Callers who have lost the right see the state of their task, but no longer its result. */

@@ -103,7 +103,8 @@ class ChunkedFilesTest {
                                 chunks,
                                 Optional.empty(),
                                 clock.instant(),
-                                List.of())));
+                                List.of(),
+                                Optional.empty())));
         assertTrue(
                 new Table<>(registry, FileSections.OWNED.at(OWNER.key()), ChunkedFiles.Owned.class)
                         .add("list", new ChunkedFiles.Owned(List.of("large"))));

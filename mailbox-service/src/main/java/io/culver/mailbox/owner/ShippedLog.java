@@ -20,6 +20,7 @@ import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.EntryHash;
 import io.culver.model.EntryId;
+import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
@@ -162,6 +163,21 @@ public final class ShippedLog {
      */
     public AccountState replay(PastVisitor visitor) {
         return past(it -> it.replay(Optional.empty(), visitor));
+    }
+
+    /** The present state, for which the older past need not be readable. */
+    public AccountState latest() {
+        return past(it -> it.replay(Optional.of(Instant.MAX), (_, _, _) -> true));
+    }
+
+    /** The ids under which the account may have contents, ascending. Needs no sound log. */
+    public List<Lives.Emails> reservedEmails() {
+        return new ReservedEmails(account, environment).ranges(head());
+    }
+
+    /** The ids of contents that a restore has left, and that no entry names. Some may be unused. */
+    public List<Lives.Emails> skippedEmails() {
+        return new ReservedEmails(account, environment).skipped(head());
     }
 
     /** Absent unless this entry is retained. */

@@ -92,6 +92,16 @@ final class OperationCommand implements Callable<Integer>, Output {
                 spec.usageMessage().footer(TimeArguments.HELP);
             }
         }
+        addCommonOptions();
+        if (type.name().equals(word)) { // others inherit --data from the command above them
+            spec.addMixin("service", CommandSpec.forAnnotatedObject(new RunningService()));
+        }
+    }
+
+    private void addCommonOptions() {
+        if (type.description().makesFile()) {
+            spec.add(FileOfTask.option());
+        }
         if (type.description().json()) {
             spec.add(
                     OptionSpec.builder("--json")
@@ -107,9 +117,6 @@ final class OperationCommand implements Callable<Integer>, Output {
         }
         if (type.description().task() && spec.findOption(Background.OPTION) == null) {
             spec.add(OptionSpec.builder(Background.OPTION).description(Background.HELP).build());
-        }
-        if (type.name().equals(word)) { // others inherit --data from the command above them
-            spec.addMixin("service", CommandSpec.forAnnotatedObject(new RunningService()));
         }
     }
 
@@ -163,6 +170,9 @@ final class OperationCommand implements Callable<Integer>, Output {
     public Integer call() {
         boolean lacksPassword =
                 checked().getFirst() instanceof AsksForPassword it && it.lacksPassword();
+        if (type.description().makesFile()) {
+            FileOfTask.check(spec);
+        }
         if (type.record() == CheckScript.class) { // reading the file has checked it
             return exitCode;
         }
@@ -207,7 +217,9 @@ final class OperationCommand implements Callable<Integer>, Output {
     }
 
     private <R extends Record> void run(OperationsClient client, Operation<?, R> operation) {
-        if (type.description().reportsProgress()) {
+        if (type.description().makesFile()) {
+            new FileOfTask(client, spec, this).make(operation);
+        } else if (type.description().reportsProgress()) {
             client.follow(operation, it -> operation.print(it, this));
         } else if (operation.streamed().isPresent()) {
             Operation<?, R> streamed = operation.streamed().get();

@@ -42,8 +42,14 @@ final class TaskCommand {
                                                     + number
                                                     + " has no file: it makes none, or is not done"));
             PackedAccount.writeFile(path, out -> client.download(file.value()).writeTo(out));
+            TerminalText.println(spec.commandLine().getOut(), "written to " + path);
+            if (task.isIncomplete()) {
+                TerminalText.println(
+                        spec.commandLine().getErr(),
+                        "culver: the result is incomplete: see 'task show " + number + "'");
+                return 1;
+            }
         }
-        TerminalText.println(spec.commandLine().getOut(), "written to " + path);
         return 0;
     }
 }

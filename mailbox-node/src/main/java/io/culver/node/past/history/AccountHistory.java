@@ -154,23 +154,22 @@ public final class AccountHistory {
                 return false;
             }
             if (filter.since().filter(entry.time()::isBefore).isEmpty()) {
-                Summary it = summarize(before, entry.change());
-                if (filter.mailbox().map(it.mailboxes::contains).orElse(true)) {
-                    Author author = authors.of(new PastChange(before, seq, entry));
-                    out.accept(
-                            new Line(
-                                    entry.time(),
-                                    seq,
-                                    it.kind,
-                                    it.mailboxes,
-                                    it.messages,
-                                    it.uids,
-                                    entry.change(),
-                                    author));
+                var at = new PastChange(before, seq, entry);
+                Line line = line(at, authors.of(at));
+                if (filter.mailbox().map(line.mailboxes::contains).orElse(true)) {
+                    out.accept(line);
                 }
             }
             return true;
         };
+    }
+
+    /** The line of one change. */
+    public static Line line(PastChange at, Author author) {
+        Change change = at.entry().change();
+        Summary it = summarize(at.before(), change);
+        return new Line(
+                at.time(), at.seq(), it.kind, it.mailboxes, it.messages, it.uids, change, author);
     }
 
     /** A change without its time and position. */

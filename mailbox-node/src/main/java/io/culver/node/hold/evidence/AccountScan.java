@@ -1,0 +1,112 @@
+package io.culver.node.hold.evidence;
+
+import io.culver.mailbox.store.CoreSections;
+import io.culver.mailbox.store.Head;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.login.LoginClient;
+import io.culver.model.login.PastLogins;
+import io.culver.node.hold.Custodian;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Adds one account to a dossier. */
+record AccountScan(
+        Evidence.Sources sources,
+        Order order,
+        Custodian custodian,
+        Dossier dossier,
+        Runnable step) {
+    void run() {
+        Findings before = dossier.tally().progress();
+        Optional<Head> head = sources.store().accountLog().head(custodian.id());
+        head.ifPresentOrElse(this::addLog, () -> addGap(Gap.Reason.LOG_MISSING));
+        if (order.isExport()) {
+            addLogins();
+        }
+        dossier.addAccount(
+                custodian,
+                head.map(AccountScan::state).orElse("missing"),
+                head.map(Head::seq),
+                before);
+    }
+
+    private void addLog(Head head) {
+        if (head.status() == Head.Status.MOVING || (head.isClosed() && wasMoved())) {
+            addGap(Gap.Reason.MOVED);
+        }
+        var past =
+                new WholePast(
+                        sources.owners().shipped(custodian.id()),
+                        head.seq(),
+                        sources.groups(),
+                        step);
+        var names = new Attribution(order.officer(), sources.access(), custodian.id());
+        var messages = new MessageScan(sources.store(), order, custodian, names, dossier, step);
+        past.traces(EvidenceLimits.TRACES, messages::scan);
+        if (order.isExport()) {
+            dossier.addFile(
+                    Dossier.directory(custodian) + "/history.csv",
+                    out -> {
+                        out.accept(Csv.header(Attribution.HISTORY));
+                        past.history(it -> out.accept(names.line(it)));
+                    });
+        }
+        if (past.isDamaged()) {
+            addGap(Gap.Reason.LOG_DAMAGED);
+        }
+    }
+
+    private boolean wasMoved() {
+        AccountId id = custodian.id();
+        return sources.registry().find(CoreSections.MOVED.of(id).text(), id.toString()).isPresent();
+    }
+
+    private void addLogins() {
+        List<byte[]> lines = new ArrayList<>();
+        lines.add(
+                Csv.header(
+                        "first,last,count,failure,credential,address,mechanism,sending,tls,program"));
+        try {
+            sources.logins().list(custodian.id()).reversed().forEach(it -> lines.add(line(it)));
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            addGap(Gap.Reason.LOGINS_DAMAGED);
+            return;
+        }
+        dossier.addFile(Dossier.directory(custodian) + "/logins.csv", lines::forEach);
+    }
+
+    private static byte[] line(PastLogins it) {
+        LoginClient client = it.client();
+        return Csv.line(
+                it.first(),
+                it.last(),
+                it.count(),
+                it.failure(),
+                it.credential(),
+                client.address().getHostAddress(),
+                client.mechanism(),
+                client.isSending(),
+                client.tls(),
+                client.program());
+    }
+
+    private void addGap(Gap.Reason reason) {
+        dossier.addGap(custodian, Optional.empty(), reason);
+    }
+
+    private static String state(Head head) {
+        return switch (head.status()) {
+            case OPEN -> "open";
+            case FROZEN -> "damaged";
+            case CLOSED -> "deleted";
+            case MOVING -> "moved";
+            case FOLLOWING -> "arriving";
+        };
+    }
+}

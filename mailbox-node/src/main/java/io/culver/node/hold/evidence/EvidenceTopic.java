@@ -1,0 +1,70 @@
+package io.culver.node.hold.evidence;
+
+import io.culver.accounts.directory.Groups;
+import io.culver.mailbox.MailboxService;
+import io.culver.node.api.Call;
+import io.culver.node.api.Commands;
+import io.culver.node.api.StoredFiles;
+import io.culver.node.api.Topic;
+import io.culver.node.hold.Approvals;
+import io.culver.node.hold.Custodian;
+import io.culver.node.hold.Permit;
+import io.culver.node.hold.VisibleMatters;
+import io.culver.node.hold.store.HoldRequest.Purpose;
+import io.culver.node.hold.store.MatterName;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Search and export of the mail that legal holds keep. */
+public record EvidenceTopic(Approvals approvals, Evidence evidence) implements Topic {
+    public static final Commands<EvidenceTopic> COMMANDS =
+            new Commands<>(List.of(SearchHold.class, ExportHold.class), Map.of());
+
+    public static EvidenceTopic of(
+            MailboxService core, Approvals approvals, StoredFiles files, Path data) {
+        var sources =
+                new Evidence.Sources(
+                        core.mail().store(),
+                        core.accounts().store().registry(),
+                        core.mail().owners(),
+                        new Groups(core.accounts().store()),
+                        core.accounts().loginHistory(),
+                        approvals.access());
+        return new EvidenceTopic(
+                approvals, new Evidence(sources, files, data, core.node().clock()));
+    }
+
+    /** A mistyped name is refused before a second officer is troubled. */
+    void check(Call<?> on, MatterName name, Purpose purpose, Query query) {
+        VisibleMatters matters = approvals.matters();
+        List<Custodian> all = matters.accounts(matters.require(name, on.caller()));
+        var _ =
+                query.choose(
+                        all.stream()
+                                .filter(it -> approvals.access().has(on.caller(), it.login()))
+                                .toList());
+        approvals.check(on, name, purpose, query);
+    }
+
+    Findings run(
+            Call<?> on,
+            MatterName name,
+            Purpose purpose,
+            Query query,
+            Consumer<Findings> progress) {
+        Permit permit = approvals.begin(on, name, purpose, query);
+        var order =
+                new Order(
+                        permit.matter().name().value(),
+                        on.caller(),
+                        query.choose(permit.accounts()),
+                        query,
+                        purpose == Purpose.EXPORT,
+                        approvals.store().actions(permit.matter()).all());
+        Findings result = evidence.collect(order, progress);
+        approvals.finish(permit, result.file());
+        return result;
+    }
+}

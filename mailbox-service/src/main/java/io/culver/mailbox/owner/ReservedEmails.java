@@ -1,0 +1,101 @@
+package io.culver.mailbox.owner;
+
+import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.domain.RecentChanges;
+import io.culver.mailbox.limits.BackupLimits;
+import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.store.Head;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.model.Life;
+import io.culver.model.Lives;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.ModSeq;
+import io.culver.storage.codec.ChecksummedFrame;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+
+/** Finds the email ids under which an account may have contents, also if its log is damaged. */
+record ReservedEmails(AccountId account, OwnerEnvironment environment) {
+    /** Ascending. */
+    List<Lives.Emails> ranges(Head head) {
+        Lives lives = unlessDamaged(() -> lives(head), () -> Lives.FIRST);
+        long first = lives.later().isEmpty() ? 1 : lives.later().getLast().firstEmail().value();
+        return lives.emailsBelow(
+                unlessDamaged(
+                        () -> endFromLog(head),
+                        () -> endFromContents(first, RetentionLimits.UNUSED_EMAIL_IDS)));
+    }
+
+    /**
+     * A cluster's backup can have contents that are newer than its log. Under legal hold, the
+     * restore leaves them.
+     */
+    List<Lives.Emails> skipped(Head head) {
+        List<Lives.Emails> all = new ArrayList<>();
+        for (Life life : unlessDamaged(() -> lives(head), () -> Lives.FIRST).later()) {
+            long first = life.skippedEmail().value();
+            all.add(new Lives.Emails(first, endFromContents(first, BackupLimits.UNUSED_EMAIL_IDS)));
+        }
+        return all;
+    }
+
+    static List<EmailId> emailsBefore(long end, long first) {
+        return LongStream.range(Math.max(first, end - RetentionLimits.SWEPT_AT_ONCE), end)
+                .mapToObj(EmailId::new)
+                .toList();
+    }
+
+    private static <T> T unlessDamaged(Supplier<T> read, Supplier<T> otherwise) {
+        try {
+            return read.get();
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION || ChecksummedFrame.isNewer(failure)) {
+                throw failure;
+            }
+            return otherwise.get();
+        }
+    }
+
+    private Lives lives(Head head) {
+        return head.checkpoint()
+                .map(new CheckpointReader(account, environment)::root)
+                .map(it -> it.counters().lives())
+                .orElse(Lives.FIRST);
+    }
+
+    /** The first email id that was never reserved. */
+    private long endFromLog(Head head) {
+        Optional<Checkpoint> checkpoint = head.checkpoint();
+        ModSeq since = checkpoint.map(Checkpoint::seq).orElse(ModSeq.ZERO);
+        long end =
+                checkpoint
+                        .map(new CheckpointReader(account, environment)::nextEmail)
+                        .map(EmailId::value)
+                        .orElse(1L);
+        RecentChanges tail = new LogReader(account, environment.log()).history(since, head);
+        for (RecentChanges.Committed it : tail.changesAfter(since)) {
+            if (it.change() instanceof Change.EmailIdsReserved(EmailId first, int count)) {
+                end = first.value() + count;
+            }
+        }
+        return end;
+    }
+
+    /** The first email id after the contents that are found. */
+    private long endFromContents(long first, int largestGap) {
+        long end = first;
+        for (long to = end; to < end + largestGap; ) {
+            to += RetentionLimits.SWEPT_AT_ONCE;
+            if (environment.contents().isAny(account, emailsBefore(to, first))) {
+                end = to;
+            }
+        }
+        return end;
+    }
+}

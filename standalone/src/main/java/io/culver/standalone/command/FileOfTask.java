@@ -1,0 +1,118 @@
+package io.culver.standalone.command;
+
+import io.culver.node.api.Operation;
+import io.culver.node.api.OperationType;
+import io.culver.node.api.Output;
+import io.culver.node.api.StoredFile;
+import io.culver.node.file.DeleteFile;
+import io.culver.node.grpc.OperationsClient;
+import io.culver.node.task.AwaitTask;
+import io.culver.node.task.Task;
+import io.culver.node.task.TaskState;
+import io.culver.transfer.grpc.PackedAccount;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * Runs an operation as a task, and downloads its file. So the work, which may have used up an
+ * approval, is not lost with the command.
+ */
+record FileOfTask(OperationsClient client, CommandSpec spec, Output out) {
+    private static final String OPTION = "--output";
+
+    /** Between two lines of progress. */
+    private static final int WAIT_SECONDS = 5;
+
+    static OptionSpec option() {
+        return OptionSpec.builder(OPTION)
+                .paramLabel("FILE")
+                .type(Path.class)
+                .description(
+                        "The new file to write (default: one in the current directory, named by the time).")
+                .build();
+    }
+
+    private static Optional<Path> given(CommandSpec command) {
+        return Optional.ofNullable(command.findOption(OPTION).<Path>getValue());
+    }
+
+    /** Refuses before the work, which can take hours. */
+    static void check(CommandSpec command) {
+        Optional<Path> path = given(command).map(Path::toAbsolutePath);
+        if (Background.isGiven(command)) {
+            if (path.isPresent()) {
+                throw new ParameterException(
+                        command.commandLine(),
+                        "Leave out " + OPTION + ": task download writes the file of a task");
+            }
+            return;
+        }
+        path.ifPresent(FileOfTask::requireNew);
+        Path directory = path.map(Path::getParent).orElse(Path.of("").toAbsolutePath());
+        if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
+            throw new IllegalArgumentException(
+                    "cannot write in " + directory + ": name another place with " + OPTION);
+        }
+    }
+
+    private static void requireNew(Path path) {
+        if (Files.exists(path)) {
+            throw new IllegalArgumentException(path + " exists: name a new file with " + OPTION);
+        }
+    }
+
+    <R extends Record> void make(Operation<?, R> operation) {
+        long number = client.start(operation);
+        out.note(
+                "task %1$s: if this command is interrupted, use 'task wait %1$s' and 'task download %1$s FILE'"
+                        .formatted(number));
+        Task task = await(number);
+        if (task.state() != TaskState.DONE) {
+            out.failure("nothing was written: " + task.reason().orElse("the task was cancelled"));
+            return;
+        }
+        StoredFile file = task.file().orElseThrow();
+        OperationsClient.Download download = client.download(file.value());
+        Path path = given(spec).orElse(Path.of(download.entry().name()));
+        try {
+            write(download, path);
+        } catch (IOException e) {
+            out.failure(
+                    "%s was not written: %s; use 'task download %s FILE'"
+                            .formatted(path, ErrorText.of(e), number));
+            return;
+        }
+        operation.print(task.resultAs(OperationType.resultOf(operation)).orElseThrow(), out);
+        out.line("written to %s", path);
+        var _ = client.run(new DeleteFile(file.value()));
+    }
+
+    private Task await(long number) {
+        while (true) {
+            Task task = client.run(new AwaitTask(number, Optional.of(WAIT_SECONDS)));
+            if (task.state().hasEnded()) {
+                return task;
+            }
+            out.progress("task " + number + ": " + task.stateText());
+        }
+    }
+
+    /** The file gets its name only when it is whole. */
+    private static void write(OperationsClient.Download download, Path path) throws IOException {
+        try {
+            requireNew(path);
+            PackedAccount.writeFile(path, download::writeTo);
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        } finally {
+            download.pieces().close();
+        }
+    }
+}
