@@ -255,6 +255,13 @@ groups:
         annotations:
           summary: "Expired data is not deleted"
           runbook: docs/operating/repair.md#expired-data-stays
+      - alert: CulverHoldTooLarge
+        expr: >-
+          max by (job) (culver_holds_oversized) > 0
+        labels: {severity: info}
+        annotations:
+          summary: "A legal hold keeps more than ten times a quota"
+          runbook: docs/operating/legal-hold.md#growth
       - alert: CulverStandbyBehind
         expr: >-
           max by (job) (culver_site_lag_seconds) > 300

@@ -25,6 +25,7 @@
                             @if(it.readOnly())<span>${t.text("administrators.read-only")}</span>@endif
                             @if(it.readOnly() && it.content())<span>${t.text("administrators.content")}</span>@endif
                             @for(var right : it.chosenRights())<span>${t.text("right", right)}</span>@endfor
+                            @if(it.officer())<span>${t.text("right.holds")}</span>@endif
                             @if(!it.networks().isEmpty())<span>${t.say("app-passwords.networks", it.networks())}</span>@endif
                             @if(it.expires().isPresent())<span>${t.say("page.until", it.expires().get())}</span>@endif
                             @if(it.maker().isPresent())<span>${t.say("administrators.maker", it.maker().get())}</span>@endif

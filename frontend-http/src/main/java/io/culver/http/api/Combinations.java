@@ -52,6 +52,7 @@ final class Combinations {
                     Map.entry(
                             "import",
                             "file from, !file !from, from !user, from !password, file user, file password"),
+                    Map.entry("hold add", "!accounts"),
                     Map.entry("message list", "loss mailbox, !loss !mailbox, loss at"),
                     Map.entry("message story", "emailId messageId, !emailId !messageId"),
                     Map.entry("site give-up", "id all, !id !all"),

@@ -72,6 +72,10 @@ final class ValueRules {
                             "EventReceipt",
                             "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\\.[la]\\.[0-9]{1,18}\\.[0-9]{1,18}",
                             "5b0c7a52-6f1d-4c0e-9a43-0d2f6c1e8b77.l.17.0"),
+                    text(
+                            "MatterName",
+                            "[A-Za-z0-9][A-Za-z0-9._-]{0,79}(@" + DOMAIN + ")?",
+                            "order-17"),
                     text("ReceiverName", "[a-z0-9][a-z0-9._-]{0,63}", "panel"),
                     text(
                             "ReceiverAddress",

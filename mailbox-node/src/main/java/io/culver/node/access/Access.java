@@ -225,22 +225,26 @@ public final class Access {
      *     give its rights to the caller
      */
     public void requireAccount(Caller caller, LoginName name, boolean isChange) {
+        if (!isChange && caller.rights().contains(Right.SYSTEM)) {
+            return;
+        }
         visible(caller, name).filter(_ -> isChange).ifPresent(it -> requireUnprotected(caller, it));
     }
 
     private void requireAccount(Caller caller, LoginName name, Description description) {
+        // A legal hold changes nothing in the account, and may concern an administrator.
+        boolean isChange = !description.reads() && description.right() != Right.HOLDS;
+        if (!isChange && caller.rights().contains(Right.SYSTEM)) {
+            return;
+        }
         visible(caller, name)
-
-                // A legal hold changes nothing in the account, and may concern an administrator.
-                .filter(_ -> !description.reads() && description.right() != Right.HOLDS)
+                .filter(_ -> isChange)
                 .ifPresent(it -> requireUnprotected(caller, it, description.givesNoAccess()));
     }
 
-    /**
-     * Fails for a name of another domain. Returns its account, unless the caller may change any.
-     */
+    /** Fails for a name of another domain. Returns its account, except for the operator. */
     private Optional<AccountId> visible(Caller caller, LoginName name) {
-        if (caller.rights().contains(Right.SYSTEM)) {
+        if (caller.isOperator()) {
             return Optional.empty();
         }
         Optional<DirectoryEntry> entry =
@@ -257,7 +261,13 @@ public final class Access {
     }
 
     private void requireUnprotected(Caller caller, AccountId account, boolean givesNoAccess) {
-        if (caller.rights().contains(Right.SYSTEM) || caller.owns(account)) {
+        if (caller.isOperator() || caller.owns(account)) {
+            return;
+        }
+        if (caller.rights().contains(Right.SYSTEM)) {
+            if (!givesNoAccess) {
+                requireNoOtherOfficer(caller, account);
+            }
             return;
         }
         administrators.of(account).ifPresent(it -> requireOwnSupport(caller, it, givesNoAccess));
@@ -282,6 +292,16 @@ public final class Access {
         if (!givesNoAccess && !endsWithCaller) {
             throw denied(
                     "somebody else has appointed this user as support: first dismiss them by support remove");
+        }
+    }
+
+    /** The right system does not include the right holds, which a new password would give. */
+    private void requireNoOtherOfficer(Caller caller, AccountId account) {
+        if (administrators
+                .ofIfSound(account)
+                .filter(it -> it.isOfficer() && !Callers.isOf(it, caller.key()))
+                .isPresent()) {
+            throw denied("only the operator changes an account that has the right holds");
         }
     }
 

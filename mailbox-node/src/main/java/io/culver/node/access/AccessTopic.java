@@ -144,6 +144,11 @@ public record AccessTopic(
             links.forget(account);
             if (!copy.isHeld()) {
                 appointments.end(account);
+                // A pack could bring the account's id back with another password.
+                administrators
+                        .ofIfSound(account)
+                        .filter(Administrator::isOfficer)
+                        .ifPresent(_ -> dismissals.unlink(account));
             }
         }
     }

@@ -35,6 +35,8 @@ public record ListAdministrators(
      * @param maker the administrator with whom their rights end
      * @param ended whether they have expired, or have ended with a maker
      * @param suspended whether they wait for the operator's confirmation after a forced promotion
+     * @param officer whether they have the right holds, which version 0.4 could not read in the
+     *     list
      */
     public record Listed(
             LoginName name,
@@ -48,7 +50,8 @@ public record ListAdministrators(
             List<Network> networks,
             Optional<LoginName> maker,
             boolean ended,
-            boolean suspended) {}
+            boolean suspended,
+            boolean officer) {}
 
     /** In the order of their names. */
     public record Page(List<Listed> administrators, Optional<String> next) {}
@@ -80,11 +83,15 @@ public record ListAdministrators(
                 it.expires(),
                 it.account().isPresent(),
                 it.rights().contains(Right.CONTENT),
-                it.chosenRights(),
+                it.chosenRights().stream()
+                        .map(right -> right == Right.HOLDS ? Right.LOOKUP : right)
+                        .distinct()
+                        .toList(),
                 it.networks(),
                 it.maker().map(Administrator.Maker::name),
                 all.hasEnded(it),
-                all.isSuspended(it));
+                all.isSuspended(it),
+                it.isOfficer());
     }
 
     @Override
@@ -101,7 +108,7 @@ public record ListAdministrators(
                     it.support() ? ", support" : "",
                     it.readOnly() ? ", read-only" + (it.content() ? ", reads mail" : "") : "",
                     it.expires().map(end -> ", until " + end).orElse(""),
-                    listed("rights", it.chosenRights()),
+                    listed("rights", it.chosenRights()) + (it.officer() ? " holds" : ""),
                     listed("from", it.networks()),
                     it.maker().map(by -> ", ends with " + by).orElse(""),
                     it.ended() ? ", has ended" : "",

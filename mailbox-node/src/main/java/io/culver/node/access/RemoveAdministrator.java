@@ -1,6 +1,8 @@
 package io.culver.node.access;
 
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -56,6 +58,12 @@ public record RemoveAdministrator(
                 administrators.find(name).orElseThrow(() -> Administrators.unknown(name));
         Chain caller = on.topic().callers().chainOf(on.caller());
         Administrators.requireIndependent(caller, found);
+        if (found.isOfficer() && !on.caller().isOperator() && !caller.isOf(found)) {
+            // Their account would be unprotected until the operator adds them again.
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "only the operator removes an administrator who has the right holds");
+        }
         Dismissals dismissals = on.topic().dismissals();
         List<EventReceiver> own = dismissals.receiversOf(found);
         if (takeOver) {

@@ -34,6 +34,8 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
      * @param withheld whether the user is an administrator, but not with this login
      * @param byLink whether the user has come by a login link
      * @param owesPassword whether the user must choose a new password before anything else
+     * @param officer whether they have the right holds, which version 0.4 could not read in the
+     *     list
      */
     public record Shown(
             Optional<LoginName> name,
@@ -44,7 +46,8 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
             Optional<Caller.Proof> proof,
             boolean withheld,
             boolean byLink,
-            boolean owesPassword) {}
+            boolean owesPassword,
+            boolean officer) {}
 
     @Override
     public Audit audit() {
@@ -70,14 +73,16 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
                         && !caller.owesPassword()
                         && caller.account().flatMap(on.topic().administrators()::of).isPresent(),
                 caller.isByLink(),
-                caller.owesPassword());
+                caller.owesPassword(),
+                caller.rights().contains(Right.HOLDS));
     }
 
     @Override
     public void print(Shown shown, Output out) {
         out.line(
-                "%s: %s",
+                "%s: %s%s",
                 shown.name().map(LoginName::value).orElse("the operator"),
-                shown.rights().stream().map(TextForms::format).collect(Collectors.joining(" ")));
+                shown.rights().stream().map(TextForms::format).collect(Collectors.joining(" ")),
+                shown.officer() && shown.name().isPresent() ? " holds" : "");
     }
 }

@@ -50,14 +50,8 @@ record AccountChanges(HoldStore store, AccountLog logs) implements AccountDeleti
     }
 
     private void rename(Matter matter, DirectoryEntry entry) {
-        var _ =
-                store.members(matter)
-                        .update(
-                                entry.account().toString(),
-                                row ->
-                                        row.map(it ->
-                                                new HoldStore.Member(
-                                                        entry.login(), it.oversized())));
+        store.changeMember(
+                matter, entry.account(), it -> new HoldStore.Member(entry.login(), it.oversized()));
     }
 
     private void inEachMatter(AccountId account, Consumer<Matter> work) {

@@ -96,7 +96,7 @@ public record AddHold(
             if (it.movedAway()) {
                 out.failure(
                         it.account()
-                                + " was moved away: the copy here is kept; place a hold at its new installation, too");
+                                + " was moved away, or is being moved: the copy here is kept; place a hold at its new installation, too");
             }
         }
     }

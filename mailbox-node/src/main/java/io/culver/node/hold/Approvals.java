@@ -11,7 +11,6 @@ import io.culver.node.api.Caller;
 import io.culver.node.api.Continuation;
 import io.culver.node.api.RecordJson;
 import io.culver.node.api.StoredFile;
-import io.culver.node.api.TextForms;
 import io.culver.node.hold.store.HoldRequest;
 import io.culver.node.hold.store.HoldRequest.Purpose;
 import io.culver.node.hold.store.HoldRequest.State;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -119,17 +119,16 @@ public record Approvals(
 
     /** Can be repeated. Fails with {@code PERMISSION_DENIED} for the person who has asked. */
     HoldRequest approve(Matter matter, long number, Caller caller) {
+        String unknown =
+                matter.name()
+                        + " has no open request "
+                        + number
+                        + ": each lasts a week, and is used once";
         HoldRequest request =
                 open(matter).stream()
                         .filter(it -> it.number() == number)
                         .findAny()
-                        .orElseThrow(() ->
-                                new MailException(
-                                        MailError.NO_SUCH_ACCOUNT,
-                                        matter.name()
-                                                + " has no open request "
-                                                + number
-                                                + ": each lasts a week, and is used once"));
+                        .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, unknown));
         Person second = callers.personOf(caller);
         if (!Collections.disjoint(second.marks(), request.askerMarks())) {
             throw new MailException(
@@ -251,10 +250,15 @@ public record Approvals(
 
     private HoldRequest add(Matter matter, HoldRequest wanted) {
         delete(matter, it -> !isValid(it));
-        if (needsSecond && open(matter).size() >= HoldLimits.REQUESTS) {
+        long own =
+                open(matter).stream().filter(it -> it.askerId().equals(wanted.askerId())).count();
+        if (needsSecond && own >= HoldLimits.REQUESTS) {
             throw new MailException(
                     MailError.LIMIT,
-                    matter.name() + " has " + HoldLimits.REQUESTS + " open requests already");
+                    matter.name()
+                            + " has "
+                            + HoldLimits.REQUESTS
+                            + " open requests of yours already");
         }
         long number =
                 store.actions(matter)
@@ -272,15 +276,14 @@ public record Approvals(
     }
 
     private void replace(Matter matter, HoldRequest before, HoldRequest after) {
-        var _ =
-                store.requests(matter)
-                        .update(
-                                before.key(),
-                                row ->
-                                        Optional.of(
-                                                row.filter(before::equals)
-                                                        .map(_ -> after)
-                                                        .orElseThrow(Approvals::overtaken)));
+        UnaryOperator<Optional<HoldRequest>> ifUnchanged =
+                row -> {
+                    if (!row.equals(Optional.of(before))) {
+                        throw overtaken();
+                    }
+                    return Optional.of(after);
+                };
+        var _ = store.requests(matter).update(before.key(), ifUnchanged);
     }
 
     private MatterAction action(
@@ -292,10 +295,7 @@ public record Approvals(
                 Optional.of(by),
                 isFirst ? request.accounts() : List.of(),
                 Optional.of(request.number()),
-                isFirst
-                        ? Optional.of(
-                                TextForms.format(request.purpose()) + " " + request.arguments())
-                        : Optional.empty(),
+                isFirst ? Optional.of(OpenRequest.of(request).work()) : Optional.empty(),
                 file);
     }
 

@@ -16,7 +16,7 @@ final class HoldLimits {
      */
     static final int HOLDS = 50;
 
-    /** Of a matter, that are not yet used. */
+    /** Of one officer in a matter, that are not yet used. */
     static final int REQUESTS = 20;
 
     /** Of a request's arguments as JSON. */

@@ -5,6 +5,7 @@ import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.DeletionGuard;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.store.AccountLog;
@@ -18,11 +19,13 @@ import io.culver.node.api.Topic;
 import io.culver.node.hold.store.HoldSites;
 import io.culver.node.hold.store.HoldStore;
 import io.culver.node.hold.store.Matter;
+import io.micrometer.core.instrument.Gauge;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -45,7 +48,10 @@ public final class HoldTopic implements Topic {
     private final Placing placing;
     private final Approvals approvals;
     private final Releases releases;
+    private final DailyCheck check;
     private final DeletionGuard guard;
+    private final Peers peers;
+    private final AtomicInteger oversized = new AtomicInteger();
     private final Neighbours neighbours;
 
     /**
@@ -85,6 +91,10 @@ public final class HoldTopic implements Topic {
                         core.node().random());
         approvals = new Approvals(store, matters, access.callers(), access.access(), fourEyes);
         releases = new Releases(store, neighbours.files());
+        check = new DailyCheck(store, states, core.mail().owners());
+        peers = core.node().peers();
+        Gauge.builder("culver_holds_oversized", oversized, AtomicInteger::get)
+                .register(core.node().meters());
 
         var changes = new AccountChanges(store, logs);
         deletions.add(changes);
@@ -140,6 +150,10 @@ public final class HoldTopic implements Topic {
     /** Waits for the standby. Customers are not told the names of buckets and sites. */
     List<String> warnings(List<AccountId> accounts, Caller caller) {
         List<String> all = new ArrayList<>(neighbours.bucketRisks().get());
+        if (!peers.areAllReady()) {
+            all.add(
+                    "a mailbox node is not ready: if it hangs with a version before 0.5, stop it, as it would ignore the hold");
+        }
         sites().awaitShipped(accounts).ifPresent(all::add);
         return all.isEmpty() || caller.hasAllDomains()
                 ? all
@@ -175,17 +189,11 @@ public final class HoldTopic implements Topic {
     }
 
     private void checkOwn(Pass pass) {
+        var found = new AtomicInteger();
         if (neighbours.isPrimary().getAsBoolean()) {
-            pass.forEachOwn(DirectorySlice.ALL, this::check);
+            pass.forEachOwn(
+                    DirectorySlice.ALL, it -> found.addAndGet(check.run(it, pass::giveWay)));
         }
-    }
-
-    /**
-     * A crash or a forced promotion can leave a hold that no matter lists, and that nobody could
-     * release.
-     */
-    void check(DirectorySlice slice) {
-        store.in(slice)
-                .forEach((account, row) -> row.holds().forEach(it -> store.index(account, it)));
+        oversized.set(found.get());
     }
 }

@@ -51,7 +51,8 @@ final class NameChoice {
         unused.removeAll(chosen.keySet().stream().map(AccountId::toString).toList());
         if (!unused.isEmpty()) {
             throw refusal(
-                    MailError.INVALID, "none of the named accounts has the id " + some(unused));
+                    MailError.NO_SUCH_ACCOUNT,
+                    "none of the named accounts has the id " + some(unused));
         }
         return chosen;
     }

@@ -34,13 +34,12 @@ public record OpenRequest(
     }
 
     String line() {
-        return "request %s of %s, %s, until %s: %s%s"
-                .formatted(
-                        request,
-                        asker,
-                        TextForms.format(state),
-                        until,
-                        TextForms.format(purpose),
-                        purpose == HoldRequest.Purpose.RELEASE ? "" : " " + arguments);
+        return "request %s of %s, %s, until %s: %s"
+                .formatted(request, asker, TextForms.format(state), until, work());
+    }
+
+    String work() {
+        return TextForms.format(purpose)
+                + (purpose == HoldRequest.Purpose.RELEASE ? "" : " " + arguments);
     }
 }

@@ -13,6 +13,7 @@ import io.culver.node.hold.store.MatterAction;
 import io.culver.node.hold.store.MatterName;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -123,7 +124,8 @@ record Placing(
 
     private Hold settled(Hold hold, AccountId id) {
         KeptAccount.State state = states.of(id);
-        Instant from = retention.begin(id, hold.placed());
+        // The retention may have been shortened since the row was written.
+        Instant from = Collections.min(List.of(retention.begin(id, hold.placed()), hold.placed()));
         if (state != KeptAccount.State.ERASED) {
             return hold.keeping(from, state == KeptAccount.State.GONE);
         }

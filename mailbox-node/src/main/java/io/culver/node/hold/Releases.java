@@ -11,6 +11,7 @@ import io.culver.node.hold.store.Matter;
 import io.culver.node.hold.store.MatterAction;
 import io.culver.node.hold.store.MatterActions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,10 +77,11 @@ record Releases(HoldStore store, StoredFiles files) {
     }
 
     private Optional<Hold> counted(Hold hold) {
-        Optional<Countdown> next = hold.released().map(it -> it.at(store.clock().instant()));
+        Instant now = store.clock().instant();
+        Optional<Countdown> next = hold.released().map(it -> it.at(now));
         return next.filter(Countdown::isOver).isPresent()
                 ? Optional.empty()
-                : Optional.of(hold.withRelease(next));
+                : Optional.of(hold.seenAt(now).withRelease(next));
     }
 
     /** The entries of the index go last, so that an interrupted call is repeated. */

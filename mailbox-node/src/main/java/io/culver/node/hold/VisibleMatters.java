@@ -84,6 +84,7 @@ public record VisibleMatters(HoldStore store, AccountDirectory directory, Accoun
                 store.members(matter).findIfSound(id.toString()).map(HoldStore.Member::login);
         try {
             return store.find(id, matter)
+                    .map(it -> it.seenAt(store.clock().instant()))
                     .map(it -> new Custodian(id, known.orElse(it.login()), Optional.of(it)));
         } catch (MailException failure) {
             if (failure.error() != MailError.CORRUPTION) {

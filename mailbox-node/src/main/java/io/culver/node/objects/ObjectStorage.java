@@ -10,7 +10,6 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.MailException;
 import io.culver.node.objects.access.KeyDeleter;
 import io.culver.node.objects.access.ObjectEnvironment;
-import io.culver.node.objects.access.ObjectsConfig;
 import io.culver.node.objects.access.ParcelRecords;
 import io.culver.node.objects.domain.Installation;
 import io.culver.node.objects.move.Collector;
@@ -24,7 +23,6 @@ import io.culver.storage.UnusableStoreException;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -144,14 +142,7 @@ public final class ObjectStorage implements OutsideContents, AutoCloseable {
         background.forEach(Thread::interrupt);
     }
 
-    /** As of the last check of the buckets. */
     List<String> risks() {
-        List<String> risks = new ArrayList<>(environment.watch().warnings());
-        environment.watch().trouble().ifPresent(it -> risks.add(String.valueOf(it.getMessage())));
-        ObjectsConfig config = environment.config();
-        if (config.isSingleCopy() && config.buckets().size() == 1) {
-            risks.add("culver.objects.single-copy is on: one bucket has the only copy of old mail");
-        }
-        return risks;
+        return environment.risks();
     }
 }

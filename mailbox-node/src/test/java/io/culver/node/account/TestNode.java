@@ -120,7 +120,7 @@ public final class TestNode implements AutoCloseable {
                         .start();
     }
 
-    private static final class NoSearch implements TextSearch {
+    public static final class NoSearch implements TextSearch {
         @Override
         public Answer query(
                 AccountId account,

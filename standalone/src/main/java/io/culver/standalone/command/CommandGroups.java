@@ -23,7 +23,7 @@ public final class CommandGroups implements IHelpSectionRenderer {
             List.of(
                     Group.of("Run a server", "demo serve"),
                     Group.of("Manage accounts", "account domain group mailbox"),
-                    Group.of("Find mail, and get it back", "timeline message"),
+                    Group.of("Find mail, and get it back", "timeline message hold"),
                     Group.of("Move mail in and out", "import export"),
                     Group.of("Filter and answer arriving mail", "filter sieve absence"),
                     Group.of("Control access", "session limit second-factor administrator support"),

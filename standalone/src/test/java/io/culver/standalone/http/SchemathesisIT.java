@@ -2,6 +2,8 @@ package io.culver.standalone.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.culver.model.LoginName;
+import io.culver.node.access.AddAdministrator;
 import io.culver.node.api.Right;
 import io.culver.node.api.TextForms;
 import io.culver.testkit.proof.Proof;
@@ -9,8 +11,9 @@ import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,17 +31,17 @@ class SchemathesisIT {
                                 "memory",
                                 "culver.console.address",
                                 "https://mail.example"))) {
-            String token =
-                    api.call(
-                                    api.administrator("root", false, false),
-                                    "administrator add",
-                                    "name",
-                                    "fuzzer",
-                                    "rights",
-                                    Stream.of(Right.values()).map(TextForms::format).toList())
-                            .ok()
-                            .get("token")
-                            .asText();
+            var withAllRights =
+                    new AddAdministrator(
+                            new LoginName("fuzzer"),
+                            List.of(),
+                            false,
+                            false,
+                            Optional.empty(),
+                            false,
+                            List.of(Right.values()),
+                            List.of());
+            String token = TextForms.format(api.run(withAllRights).token());
             Process fuzzer =
                     new ProcessBuilder(
                                     "python3",

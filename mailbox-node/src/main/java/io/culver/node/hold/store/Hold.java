@@ -37,6 +37,16 @@ public record Hold(
         return new Hold(matter, name, login, placed, Optional.of(from), isLate, released);
     }
 
+    /**
+     * If the hold was placed in the future, a clock is or was wrong. Then its beginning is unknown,
+     * and all that is stored counts.
+     */
+    public Hold seenAt(Instant now) {
+        boolean isDoubtful =
+                keptFrom.isPresent() && placed.isAfter(now.plus(Countdown.LONGEST_STEP));
+        return isDoubtful ? keeping(Instant.EPOCH, late) : this;
+    }
+
     public Hold withRelease(Optional<Countdown> other) {
         return new Hold(matter, name, login, placed, keptFrom, late, other);
     }

@@ -43,7 +43,8 @@ public final class HoldSections {
                     "number",
                     "a request and its approval",
                     new Bound(
-                            "20 open ones, and those used in a week", "the matter's earlier ones"),
+                            "20 open ones of each officer, and those used in a week",
+                            "the matter's earlier ones"),
                     WITH_HOLD);
 
     public static final List<Section> ALL = List.of(MATTERS, ACCOUNTS, ACTIONS, REQUESTS);

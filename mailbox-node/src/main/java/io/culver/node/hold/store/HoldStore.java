@@ -198,6 +198,11 @@ public record HoldStore(Registry registry, LogPositions positions, Clock clock) 
         return new Table<>(registry, HoldSections.ACCOUNTS.at(matter.id()), Member.class);
     }
 
+    /** Does nothing if the matter does not list the account. */
+    public void changeMember(Matter matter, AccountId account, UnaryOperator<Member> change) {
+        var _ = members(matter).update(account.toString(), row -> row.map(change));
+    }
+
     public MatterActions actions(Matter matter) {
         return new MatterActions(registry, matter);
     }

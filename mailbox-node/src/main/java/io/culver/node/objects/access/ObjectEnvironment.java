@@ -8,6 +8,7 @@ import io.culver.storage.bucket.Bucket;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
@@ -78,5 +79,15 @@ public record ObjectEnvironment(
     /** The time, as exactly as it is stored. */
     public Instant now() {
         return Instant.ofEpochMilli(clock.millis());
+    }
+
+    /** How the buckets could lose mail, as of their last check. */
+    public List<String> risks() {
+        List<String> risks = new ArrayList<>(watch.warnings());
+        watch.trouble().ifPresent(it -> risks.add(String.valueOf(it.getMessage())));
+        if (config.isSingleCopy() && config.buckets().size() == 1) {
+            risks.add("culver.objects.single-copy is on: one bucket has the only copy of old mail");
+        }
+        return risks;
     }
 }
