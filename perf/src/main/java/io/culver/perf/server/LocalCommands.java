@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs commands and waits for them. */
-final class LocalCommands {
+public final class LocalCommands {
     private static final int LOG_TAIL = 2_000;
 
     private LocalCommands() {}
@@ -19,7 +19,7 @@ final class LocalCommands {
      *
      * @throws IOException if it fails or takes too long, with the end of its output
      */
-    static void run(List<String> command, Path log, Duration patience)
+    public static void run(List<String> command, Path log, Duration patience)
             throws IOException, InterruptedException {
         Process process =
                 new ProcessBuilder(command)
