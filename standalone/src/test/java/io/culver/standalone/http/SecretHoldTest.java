@@ -78,7 +78,7 @@ class SecretHoldTest {
         private final String label = "m" + domain.substring(0, 8);
         private final JmapUser user;
         private final AccountId id;
-        private final String state;
+
         private final String email;
         private final String row;
 
@@ -100,7 +100,7 @@ class SecretHoldTest {
             user =
                     new JmapUser(
                             api, name, session.path("primaryAccounts").elements().next().asText());
-            state = user.state();
+
             email =
                     user.append(
                             "INBOX",
