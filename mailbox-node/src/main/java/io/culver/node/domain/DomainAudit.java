@@ -113,7 +113,7 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
         Audit audit = operation.audit();
         if (description.reads()
                 || description.right() == Right.LOGIN
-                || description.right() == Right.HOLDS
+                || mayRevealHold(operation, error)
                 || !caller.isAdministrator()
                 || LEFT_OUT.matcher(audit.action()).matches()) {
             return;
@@ -146,6 +146,13 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
                     .addKeyValue("reason", failure.getMessage())
                     .log("Call is missing from the lines of its domain; the audit log has it");
         }
+    }
+
+    /** A legal hold refuses some erasures and moves. Customers must not read of that. */
+    private static boolean mayRevealHold(Operation<?, ?> operation, Optional<MailError> error) {
+        return OperationType.of(operation).description().right() == Right.HOLDS
+                || (error.equals(Optional.of(MailError.CANNOT))
+                        && (operation.deletesForGood() || operation.carriesHolds()));
     }
 
     /** An alias in this domain may stand for an account of another one, whose values stay there. */

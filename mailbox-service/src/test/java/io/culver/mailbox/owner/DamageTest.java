@@ -451,8 +451,7 @@ class DamageTest {
                 };
         rig.with(Clock.offset(Clock.systemUTC(), Duration.ofDays(15)));
         assertThrows(MailException.class, () -> rig.node().verify(OwnerRig.ACCOUNT));
-        assertThrows(
-                MailException.class, () -> rig.owner().replayAll((_, _, _) -> true));
+        assertThrows(MailException.class, () -> rig.owner().replayAll((_, _, _) -> true));
         rig.node().retention().sweep(OwnerRig.ACCOUNT);
         log().entries = UnaryOperator.identity();
 

@@ -3,6 +3,7 @@ package io.culver.standalone.http;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,7 +12,10 @@ import io.culver.mailbox.MailboxService;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.node.hold.AddHold;
+import io.culver.node.site.EraseAccount;
 import io.culver.testkit.ManualClock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -247,6 +251,18 @@ class SecretHoldTest {
         same(it -> it.ask("account history"));
         assertTrue(held.hasMail() && !free.hasMail());
         assertTrue(core.mail().owners().guard().keeps(held.id));
+    }
+
+    @Test
+    void aDomainsAuditLacksWhatTheHoldHasRefused() {
+        var _ = held.ask("account delete");
+        String before = call("domain audit", "domain", held.domain);
+
+        var erase = new EraseAccount(new LoginName(held.name), Optional.empty());
+        assertEquals(
+                MailError.CANNOT, assertThrows(MailException.class, () -> api.run(erase)).error());
+
+        assertEquals(before, call("domain audit", "domain", held.domain));
     }
 
     private void remove(Twin twin) {
