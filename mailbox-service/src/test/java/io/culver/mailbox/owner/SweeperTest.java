@@ -10,12 +10,8 @@ import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.domain.Checkpoint;
-import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
-import io.culver.mailbox.domain.Story;
-import io.culver.mailbox.ingest.ContentWriter;
-import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.ReplacedPort;
@@ -23,10 +19,8 @@ import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
 import io.culver.model.Attempt;
-import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
-import io.culver.model.Flag;
 import io.culver.model.Flags;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -36,11 +30,8 @@ import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
-import io.culver.testkit.ManualClock;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,90 +39,13 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Contents are deleted once neither the present nor the retained past refers to them, and not
  * before.
  */
-class SweeperTest {
-    private static final MailboxName A = new MailboxName("a");
-    private static final MailboxName B = new MailboxName("b");
-
-    private final ManualClock clock = new ManualClock();
-    private final OwnerRig rig =
-            new OwnerRig(21)
-                    .with(clock)
-                    .retaining(Duration.ofDays(14))
-                    .bounded(new LogBounds(512, 1024, 0));
-    private final List<BlobId> blobs = new ArrayList<>();
-
-    /** Stores a message as APPEND does, before its log entry. */
-    private EmailId store(AccountOwner owner) {
-        byte[] octets = "Subject: hello\r\n\r\nworld\r\n".getBytes(StandardCharsets.US_ASCII);
-        BlobId blob = new BlobId(new UUID(77, blobs.size()));
-        blobs.add(blob);
-        var writes = new PendingWrites(Runnable::run);
-        var writer =
-                new ContentWriter(rig.store().blobs(), writes, blob, new DataSize(octets.length));
-        writer.write(ByteBuffer.wrap(octets));
-        MessageMeta meta = writer.finish();
-        writes.await();
-        EmailId email = owner.newEmailIds(1);
-        rig.store().messages().put(OwnerRig.ACCOUNT, email, meta);
-        return email;
-    }
-
-    private EmailId append(AccountOwner owner, MailboxName mailbox) {
-        EmailId email = store(owner);
-        NewMessage message = OwnerRig.message(email);
-        owner.execute(rig.newOp(), new Request.AppendMessages(mailbox, List.of(message)));
-        return email;
-    }
-
-    private void expunge(AccountOwner owner, MailboxName mailbox, UidSet uids) {
-        var id = owner.current().mailbox(mailbox).orElseThrow().id();
-        owner.execute(
-                rig.newOp(), new Request.StoreFlags(id, uids, Story.add(Flag.DELETED.name())));
-        owner.execute(rig.newOp(), new Request.Expunge(id, uids));
-    }
-
-    /** Passes a day: one message arrives, then a checkpoint is written. */
-    private void day() {
-        AccountOwners node = rig.node();
-        clock.advance(Duration.ofDays(1));
-        var _ = node.owner(OwnerRig.ACCOUNT).cached(); // only loaded accounts get a checkpoint
-        append(node.owner(OwnerRig.ACCOUNT), B);
-        node.close();
-    }
-
-    private void days(int count) {
-        for (int i = 0; i < count; i++) {
-            day();
-        }
-    }
-
-    private boolean isStored(int number) {
-        try {
-            return rig.store().blobs().get(blobs.get(number), 0).size() > 0;
-        } catch (MailException gone) {
-            assertEquals(MailError.NO_SUCH_MESSAGE, gone.error());
-            return false;
-        }
-    }
-
-    private boolean isKnown(EmailId email) {
-        return !rig.store().messages().get(OwnerRig.ACCOUNT, List.of(email)).found().isEmpty();
-    }
-
-    private AccountOwner begin() {
-        AccountOwner owner = rig.owner();
-        rig.create(owner, A.value());
-        rig.create(owner, B.value());
-        return owner;
-    }
-
+class SweeperTest extends SweptAccount {
     @Test
     void deletesExpungedMailOfAnAccountWithTooFewChangesForACheckpoint() {
         append(begin(), A);
@@ -493,33 +407,5 @@ class SweeperTest {
                 MailError.CANNOT,
                 assertThrows(MailException.class, () -> owner.kept().requireContents(then))
                         .error());
-    }
-
-    @Test
-    void keepsAllUnderLegalHoldAndCatchesUpAfterwards() {
-        EmailId gone = append(begin(), A);
-        expunge(rig.owner(), A, uids(1, 1));
-        days(13);
-        rig.hold();
-        days(30);
-        rig.node().retention().dropPast(OwnerRig.ACCOUNT);
-        days(30);
-        assertTrue(isStored(0) && isKnown(gone));
-        rig.release();
-        day();
-        assertTrue(!isStored(0) && !isKnown(gone));
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"UNAVAILABLE", "CORRUPTION"})
-    void servesAndDeletesNothingWhileHoldsCannotBeRead(MailError error) {
-        append(begin(), A);
-        expunge(rig.owner(), A, uids(1, 1));
-        rig.failHolds(error);
-        days(30);
-        assertThrows(MailException.class, () -> rig.node().retention().dropPast(OwnerRig.ACCOUNT));
-        day();
-        assertTrue(isStored(0));
-        assertEquals(List.of(), rig.node().verify(OwnerRig.ACCOUNT).differences());
     }
 }
