@@ -31,6 +31,11 @@ public final class HoldsProgram {
         try (var evidence =
                 new EvidenceCases(build, directory, isSmall ? EvidenceCases.SMALL : 100_000)) {
             Map<String, Callable<String>> cases = new LinkedHashMap<>();
+            cases.put("delivery", new DeliveryStatements(build, directory)::measure);
+            cases.put("years", () -> new TenYears().measure(isSmall ? 1 : 10));
+            cases.put(
+                    "archives",
+                    new ManyArchives(build, directory, isSmall ? 1_100 : 2_000)::measure);
             cases.put("search", evidence::search);
             cases.put("export", evidence::export);
             run(home, cases, wanted.isEmpty() ? List.copyOf(cases.keySet()) : wanted);
