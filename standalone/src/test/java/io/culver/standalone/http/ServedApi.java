@@ -13,6 +13,7 @@ import io.culver.node.Operations;
 import io.culver.node.access.AddAdministrator;
 import io.culver.node.access.LogIn;
 import io.culver.node.api.Operation;
+import io.culver.node.api.Right;
 import io.culver.node.api.TextForms;
 import io.culver.node.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
@@ -99,6 +100,21 @@ final class ServedApi implements AutoCloseable {
                         isSupport,
                         isReadOnly,
                         Optional.empty());
+        return TextForms.format(run(add).token());
+    }
+
+    /** The same for one who has no right but holds. */
+    String officer(String name, String... domains) {
+        var add =
+                new AddAdministrator(
+                        new LoginName(name),
+                        Stream.of(domains).map(DomainName::new).toList(),
+                        false,
+                        false,
+                        Optional.empty(),
+                        false,
+                        List.of(Right.HOLDS),
+                        List.of());
         return TextForms.format(run(add).token());
     }
 

@@ -14,10 +14,12 @@ import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
+import io.culver.mailbox.owner.CallOrigin;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.NewContent;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
+import io.culver.model.DomainName;
 import io.culver.model.EmailId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -25,7 +27,10 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
+import io.culver.model.OpId;
+import io.culver.model.Origin;
 import io.culver.node.api.Caller;
+import io.culver.node.api.Right;
 import io.culver.node.file.DeleteOwnFiles;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -229,15 +234,7 @@ class ExportedPastTest extends OneCustodian {
 
     @Test
     void hasContentsThatAreNewerThanARestoredLog() {
-        EmailId skipped =
-                node.core()
-                        .mail()
-                        .lives()
-                        .begin(ada.id(), Optional.empty())
-                        .lives()
-                        .later()
-                        .getLast()
-                        .skippedEmail();
+        EmailId skipped = node.core().mail().lives().begin(ada.id(), Optional.empty()).nextEmail();
         byte[] octets = mail("newer").getBytes(StandardCharsets.UTF_8);
         var size = new DataSize(octets.length);
         var content =
@@ -253,6 +250,39 @@ class ExportedPastTest extends OneCustodian {
         assertEquals(
                 List.of("newer|unknown|"),
                 open(export()).rows("index.csv", "subject", "state", "received"));
+    }
+
+    @Test
+    void hidesPeopleOfOtherDomainsFromTheOfficerOfOne() {
+        append(mail("gone"));
+        var stranger = new Origin.Operator(Optional.of(new LoginName("zed@zebra.example")), false);
+        var expunge =
+                new Request.Expunge(mailbox("INBOX").id(), mailbox("INBOX").messages().uids());
+        var _ =
+                CallOrigin.during(
+                        stranger,
+                        () -> owners().owner(ada.id()).execute(new OpId(new UUID(1, 1)), expunge));
+        var officer =
+                new Caller(
+                        "officer",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Set.of(Right.LOOKUP, Right.HOLDS),
+                        Set.of(new DomainName("example.org")),
+                        false,
+                        Optional.empty());
+
+        Unzipped files =
+                open(
+                        evidence.collect(
+                                new Order(
+                                        "case", officer, List.of(ada), Query.ALL, true, List.of()),
+                                _ -> {}));
+
+        assertFalse(files.toString().contains("zebra"));
+        assertEquals(
+                List.of("administrator zed@zebra.example"),
+                open(export()).rows("index.csv", "deleted_by"));
     }
 
     @Test
