@@ -4,6 +4,7 @@
 @import io.culver.http.console.page.TasksPage
 @import io.culver.http.console.text.Words
 @import io.culver.node.account.AddAccounts
+@import io.culver.node.hold.evidence.Findings
 @import io.culver.node.past.Recovery
 @import io.culver.node.past.ShowTimeline
 @import io.culver.node.past.UndoRow
@@ -20,6 +21,7 @@
 @param AddAccounts.Added added = null
 @param Imported imported = null
 @param ExportMail.Exported exported = null
+@param Findings findings = null
 @param Failure failure = null
 @param TasksPage.NoRoom noRoom = null
 
@@ -43,6 +45,11 @@
                 @template.part.button(v, v.link("/tasks/cancel", "task", task.task()), "page.cancel")
             @endif
         </div>
+    @elseif(findings != null && task.state() == TaskState.DONE)
+        @template.part.findings(v, task.task(), findings)
+    @elseif(findings != null)
+        @if(failure != null)@template.part.failure(v, failure)@endif
+        <p>${t.text("holds.unfinished")}</p>
     @elseif(noRoom != null)
         @template.part.shortages(v, noRoom.shortages())
         @if(noRoom.owner().isPresent())<p>${t.say("task.no-room.owner", noRoom.owner().get())}</p>@endif

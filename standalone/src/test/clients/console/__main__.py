@@ -5,7 +5,7 @@ import shutil
 
 from judge import Skip, Trial, same
 
-from . import accidents, bad_input, second_day, sign_on, staff, users
+from . import accidents, bad_input, officers, second_day, sign_on, staff, users
 from .visitor import Visitor
 
 STEPS = [
@@ -37,6 +37,7 @@ STEPS = [
     second_day.look_after_a_domain,
     bad_input.markup_of_a_user,
     bad_input.markup_for_an_administrator,
+    officers.obey_an_order,
 ]
 
 with Trial("console") as trial:

@@ -4,8 +4,9 @@ const refused = [];
 addEventListener('securitypolicyviolation', event => refused.push(`${event.violatedDirective} ${event.blockedURI}`));
 
 /** Notes each form that is sent, and whether a page has shown that it waits. */
-addEventListener('submit', ({ target }) => {
-    sessionStorage.setItem(`${target.method.toUpperCase()} ${new URL(target.action).pathname}`, 'sent');
+addEventListener('submit', ({ target, submitter }) => {
+    const action = submitter?.hasAttribute('formaction') ? submitter.formAction : target.action;
+    sessionStorage.setItem(`${target.method.toUpperCase()} ${new URL(action).pathname}`, 'sent');
 });
 addEventListener('DOMContentLoaded', () => {
     const bar = document.querySelector('#busy > div');

@@ -138,10 +138,10 @@ class Visitor(Browser):
         self.press("Log in")
         self.reads("Log out")
 
-    def log_in_by_token(self):
+    def log_in_by_token(self, variable="CONSOLE_TOKEN"):
         self.go(SECURE + "/login")
         self.unfold("Administrators with a token")
-        self.fill(token=os.environ["CONSOLE_TOKEN"])
+        self.fill(token=os.environ[variable])
         self.press("Log in with the token")
 
     def in_another_tab(self, action):

@@ -1,5 +1,7 @@
 package io.culver.node.hold;
 
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.node.api.TextForms;
 import io.culver.node.hold.store.HoldRequest;
 import java.time.Instant;
@@ -21,6 +23,12 @@ public record OpenRequest(
         Optional<String> approver,
         HoldRequest.State state,
         Instant until) {
+    /** Whether a command was refused only because its request waits for a second officer. */
+    public static boolean isAwaitedBy(MailException refusal) {
+        return refusal.error() == MailError.CANNOT
+                && String.valueOf(refusal.getMessage()).matches("request [0-9]+ waits .*");
+    }
+
     static OpenRequest of(HoldRequest it) {
         return new OpenRequest(
                 it.number(),

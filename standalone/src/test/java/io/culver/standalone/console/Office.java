@@ -204,20 +204,23 @@ final class Office {
                         .findOrAdd(new LoginName("olivia@example.org"));
         secrets.put(
                 "CONSOLE_OLD_LINK", TextForms.format(operator.run(new MakeLoginLink(BOB)).link()));
-        secrets.put(
-                "CONSOLE_PANEL",
-                TextForms.format(
-                        operator.run(
-                                        new AddAdministrator(
-                                                new LoginName("panel"),
-                                                List.of(),
-                                                false,
-                                                false,
-                                                Optional.empty(),
-                                                false,
-                                                List.of(Right.LINKS),
-                                                List.of()))
-                                .token()));
+        secrets.put("CONSOLE_PANEL", tokenWith("panel", Right.LINKS));
+        secrets.put("CONSOLE_COUNSEL", tokenWith("counsel", Right.HOLDS));
+        secrets.put("CONSOLE_DEPUTY", tokenWith("deputy", Right.HOLDS));
+    }
+
+    private String tokenWith(String name, Right right) {
+        var add =
+                new AddAdministrator(
+                        new LoginName(name),
+                        List.of(),
+                        false,
+                        false,
+                        Optional.empty(),
+                        false,
+                        List.of(right),
+                        List.of());
+        return TextForms.format(operator.run(add).token());
     }
 
     private LoginName addWithMail(String login, String folder) {

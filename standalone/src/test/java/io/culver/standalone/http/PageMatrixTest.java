@@ -1,11 +1,14 @@
 package io.culver.standalone.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.http.console.frame.Link;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.page.Pages;
+import io.culver.model.LoginName;
+import io.culver.node.hold.AddHold;
 import io.culver.standalone.StoreKeys;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,13 +20,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every page and form of the console, by a user, by support and by an administrator of one domain.
+ * Every page and form of the console, by a user, by support, and by an administrator and an officer
+ * of one domain.
  */
 @Tag("slow")
 class PageMatrixTest {
+    private static final String MATTER = "zebra-order";
+
     @Test
     void showsAndChangesNothingOfTheOtherDomain(@TempDir Path data) throws IOException {
         try (var domains = new TwoDomains(data, StoreKeys.MEMORY)) {
+            var _ = domains.api.run(AddHold.of(MATTER, new LoginName(TwoDomains.ALIAS_IN_OWN)));
             List<String> before = domains.otherState();
             List<Browser> people =
                     new ArrayList<>(List.of(Browser.of(domains.api, TwoDomains.BOB)));
@@ -36,6 +43,12 @@ class PageMatrixTest {
                                 domains.api.administrator(
                                         "staff-" + isSupport, isSupport, false, TwoDomains.OWN));
             }
+            people.forEach(PageMatrixTest::assertKnowsNoHolds);
+            people.add(new Browser(domains.api));
+            people.getLast()
+                    .post("/login/token", "token", domains.api.officer("counsel", TwoDomains.OWN));
+            Browser.assertSays(
+                    people.getLast().get("/holds"), "Legal holds", "There are no matters");
             for (Browser person : people) {
                 Pages.ALL.stream()
                         .filter(it -> !it.isOpen())
@@ -43,6 +56,19 @@ class PageMatrixTest {
                 assertTrue(person.isLoggedIn());
             }
             assertEquals(before, domains.otherState());
+        }
+    }
+
+    private static void assertKnowsNoHolds(Browser person) {
+        ServedApi.Answer missing = person.get("/nowhere");
+        assertFalse(missing.body().contains("/holds"));
+        for (Route route : Pages.ALL) {
+            if (route.path().startsWith("/holds")) {
+                String path = Link.to(route.path(), "matter", MATTER);
+                assertEquals(
+                        missing,
+                        route.method().equals("GET") ? person.get(path) : person.post(path));
+            }
         }
     }
 
@@ -76,7 +102,7 @@ class PageMatrixTest {
         assertClean(
                 other,
                 isRead ? person.get(other) : person.post(other),
-                "zebra-hook|zebra\\.example");
+                "zebra-order|zebra-hook|zebra\\.example");
     }
 
     private static String aimedAtTheOtherDomain(String path, TwoDomains domains) {
@@ -85,6 +111,7 @@ class PageMatrixTest {
                 List.of(
                         "account",
                         "ticked",
+                        "names",
                         "user",
                         "removed",
                         "administrator",
@@ -110,6 +137,10 @@ class PageMatrixTest {
                 domains.row,
                 "task",
                 domains.otherTask,
+                "matter",
+                MATTER,
+                "request",
+                1,
                 "confirmed",
                 "yes",
                 "what",

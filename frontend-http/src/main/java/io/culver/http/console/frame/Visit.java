@@ -230,6 +230,9 @@ public final class Visit {
     }
 
     public boolean has(Right right) {
+        if (right == Right.HOLDS) {
+            return caller.filter(ShowCaller.Shown::officer).isPresent();
+        }
         return caller.map(ShowCaller.Shown::rights).orElse(List.of()).contains(right);
     }
 

@@ -9,6 +9,7 @@ import io.culver.node.domain.ListDomains;
 import io.culver.node.domain.ShowDomainAudit;
 import io.culver.node.event.ListReceivers;
 import io.culver.node.group.ListGroups;
+import io.culver.node.hold.ListHolds;
 import io.culver.node.listing.FindAccounts;
 import io.culver.node.listing.ListAccounts;
 import io.culver.node.login.ListAppPasswords;
@@ -47,6 +48,7 @@ public final class Menu {
                     new Item("domains", ListDomains.class),
                     new Item("groups", ListGroups.class),
                     new Item("receivers", ListReceivers.class),
+                    new Item("holds", ListHolds.class),
                     new Item("tasks", ListTasks.class),
                     new Item("cluster", ShowCluster.class),
                     new Item("administrators", ListAdministrators.class));

@@ -22,6 +22,7 @@ public final class Pages {
                             AttentionPage.ROUTES,
                             ManagePage.ROUTES,
                             GroupsPage.ROUTES,
+                            HoldsPage.ROUTES,
                             ReceiversPage.ROUTES,
                             AppPasswordsPage.ROUTES,
                             SecurityPage.ROUTES,

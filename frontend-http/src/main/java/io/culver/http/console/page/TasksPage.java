@@ -15,6 +15,7 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.RecordJson;
 import io.culver.node.api.StoredFile;
 import io.culver.node.grpc.OperationsClient;
+import io.culver.node.hold.evidence.Findings;
 import io.culver.node.past.Recovery;
 import io.culver.node.past.RowId;
 import io.culver.node.past.ShowRow;
@@ -115,6 +116,8 @@ public final class TasksPage {
             case "export" ->
                     task.resultAs(ExportMail.Exported.class)
                             .ifPresent(it -> values.put("exported", it));
+            case "hold search", "hold export" ->
+                    task.resultAs(Findings.class).ifPresent(it -> values.put("findings", it));
             default -> {}
         }
         added(task).ifPresent(it -> values.put("added", it));

@@ -17,6 +17,10 @@ import io.culver.node.account.ShowAccount;
 import io.culver.node.api.Right;
 import io.culver.node.cluster.ClusterState;
 import io.culver.node.event.domain.EventKind;
+import io.culver.node.hold.KeptAccount;
+import io.culver.node.hold.evidence.Gap;
+import io.culver.node.hold.store.HoldRequest;
+import io.culver.node.hold.store.MatterAction;
 import io.culver.node.listing.ListedAccount;
 import io.culver.node.past.ChangeAuthor;
 import io.culver.node.past.HistoryChange;
@@ -73,6 +77,10 @@ class LanguageTest {
                     Map.entry("timeline.row", TimelineRow.Kind.class),
                     Map.entry("recovery.shortage", QuotaResource.class),
                     Map.entry("sharing.level", SharingPage.Level.class),
+                    Map.entry("holds.state", KeptAccount.State.class),
+                    Map.entry("holds.purpose", HoldRequest.Purpose.class),
+                    Map.entry("holds.action", MatterAction.Kind.class),
+                    Map.entry("holds.gap", Gap.Reason.class),
                     Map.entry("story", MessageStory.Kind.class),
                     Map.entry("task.state", TaskState.class));
 
