@@ -91,7 +91,10 @@ final class TenYears {
     }
 
     private AccountOwners node() {
-        return Renewals.owners(store, Thread::startVirtualThread, clock, new SecureRandom());
+        AccountOwners node =
+                Renewals.owners(store, Thread::startVirtualThread, clock, new SecureRandom());
+        node.guard().pauseWhile(() -> false); // it is to sweep like a server
+        return node;
     }
 
     /** Each message is read, and two of three are deleted. */
