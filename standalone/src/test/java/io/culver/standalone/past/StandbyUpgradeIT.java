@@ -65,12 +65,15 @@ class StandbyUpgradeIT {
         var restored = new PastSite(folder, "restored");
         var ada = new LoginName("ada");
         String pack = folder.resolve("ada.culver").toString();
+        try (CulverProcess _ = primary.start(last);
+                CulverProcess _ = standby.start(last)) {
+            standby.follow(primary, last);
+            standby.awaitAllChanges();
+        }
         try (CulverProcess _ = primary.start();
                 AdministrationClient administration = AdministrationClient.open(primary.data)) {
             administration.addAccount(ada, Secret.of("correct horse"));
             try (CulverProcess _ = standby.start(last)) {
-                standby.follow(primary, last);
-                standby.awaitAllChanges();
                 assertRefused(
                         "must wait until the standby",
                         () -> administration.run(AddHold.of("order-17", ada)));
