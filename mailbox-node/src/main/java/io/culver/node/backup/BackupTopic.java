@@ -37,8 +37,9 @@ public record BackupTopic(
             Optional<Renewals> renewals,
             AllAccounts all) {
         List<Round> rounds = new ArrayList<>();
-        rounds.add(new CopyReport(core.copy(), core.node().meters()).round());
+
         renewals.ifPresent(it -> rounds.add(new RenewalRound(it, all).round()));
+        rounds.add(new CopyReport(core.copy(), core.node().meters()).round());
         return new BackupTopic(
                 core.mail().store(),
                 core.accounts().store().registry(),

@@ -83,9 +83,13 @@ public final class DeletionGuard {
         return isPaused.getAsBoolean();
     }
 
+    boolean isPaused(AccountId account) {
+        return isPaused() || isSpared.test(account);
+    }
+
     /** Whether what is past the account's retention may be deleted. */
     public boolean allowsSweeping(AccountId account) {
-        return !isPaused() && !isSpared.test(account) && !keeps(account);
+        return !isPaused(account) && !keeps(account);
     }
 
     /** A deleter that calls {@link #require} before each batch. */

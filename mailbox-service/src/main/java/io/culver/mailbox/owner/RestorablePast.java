@@ -16,9 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
@@ -36,18 +34,20 @@ public final class RestorablePast {
     RestorablePast(AccountOwner owner, OwnerEnvironment environment) {
         this.environment = environment;
         log = new ShippedLog(owner.account(), environment);
-        var earliest = new AtomicReference<AccountState>();
+        List<AccountState> earliest = new ArrayList<>();
         last =
                 owner.replay(
                         Optional.empty(),
                         (before, _, entry) -> {
-                            earliest.compareAndSet(null, before);
+                            if (earliest.isEmpty()) {
+                                earliest.add(before);
+                            }
                             entry.change()
                                     .contents()
                                     .forEach(it -> emails.addLong(it.email().value()));
                             return true;
                         });
-        first = Objects.requireNonNullElse(earliest.get(), last);
+        first = earliest.isEmpty() ? last : earliest.getFirst();
         emails.or(NewContents.of(first));
     }
 

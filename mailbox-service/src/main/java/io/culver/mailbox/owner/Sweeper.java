@@ -78,7 +78,7 @@ final class Sweeper {
             if (!end.isAfter(swept)) {
                 return new Swept(end, end, false, true);
             }
-            if (environment.guard().isPaused()) {
+            if (environment.guard().isPaused(account)) {
                 return Swept.postponed(swept);
             }
             return environment.guard().keeps(account)
@@ -148,7 +148,7 @@ final class Sweeper {
     boolean isDue(Head head, InstalledCheckpoint stored) {
         ModSeq end = end(head, stored);
         DeletionGuard guard = environment.guard();
-        return (end.isAfter(stored.retained().hidden()) && !guard.isPaused())
+        return (end.isAfter(stored.retained().hidden()) && !guard.isPaused(account))
                 || (end.isAfter(stored.retained().swept()) && guard.allowsSweeping(account))
                 || hasOldTail(head, stored)
                 || hasExpiredObjects(stored.superseded());

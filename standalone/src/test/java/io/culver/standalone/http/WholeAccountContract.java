@@ -48,14 +48,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 abstract class WholeAccountContract {
     /**
-     * These need version 0.4, a restore, a standby, another server or a large loss. {@code
-     * DeclaredRowsTest} erases them.
+     * These need version 0.4, a restore, a legal hold, a standby, another server or a large loss.
+     * {@code DeclaredRowsTest} erases them.
      */
     private static final Set<String> UNUSED =
             Set.of(
                     "access-XYZ",
                     "moved-XYZ",
                     "arriving-XYZ",
+                    "hold-XYZ",
+                    "lingering-hold-XYZ",
                     "restored-XYZ",
                     "notice-XYZ",
                     "site-used-XYZ",
