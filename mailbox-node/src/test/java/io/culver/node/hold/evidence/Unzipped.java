@@ -55,7 +55,7 @@ public record Unzipped(Map<String, String> files) {
     public List<String> rows(String table, String... columns) {
         List<String> rows = new ArrayList<>();
         var text = new StringReader(texts(table).getFirst().substring(1));
-        try (var csv = CSVFormat.RFC4180.builder().setHeader().get().parse(text)) {
+        try (var csv = CSVFormat.DEFAULT.builder().setHeader().get().parse(text)) {
             for (CSVRecord row : csv) {
                 assertEquals(csv.getHeaderNames().size(), row.size());
                 rows.add(Stream.of(columns).map(row::get).collect(Collectors.joining("|")));
