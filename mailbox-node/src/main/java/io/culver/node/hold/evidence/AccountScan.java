@@ -8,6 +8,7 @@ import io.culver.model.MailException;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.PastLogins;
 import io.culver.node.hold.Custodian;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,9 +38,12 @@ record AccountScan(
         if (head.status() == Head.Status.MOVING || (head.isClosed() && wasMoved())) {
             addGap(Gap.Reason.MOVED);
         }
+        // An older past would show the officer of a domain that another hold has kept it.
+        Instant from = order.officer().hasAllDomains() ? Instant.MIN : custodian.keptFrom();
         var past =
                 new WholePast(
                         sources.owners().shipped(custodian.id()),
+                        from,
                         head.seq(),
                         sources.groups(),
                         step);

@@ -12,6 +12,7 @@ import io.culver.model.ModSeq;
 import io.culver.node.past.history.AccountHistory;
 import io.culver.node.past.history.Authors;
 import io.culver.node.past.history.PastChange;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,19 +22,23 @@ import java.util.function.Supplier;
 /** All that an account's log retains up to one entry, as far as it can be read. */
 final class WholePast {
     private final ShippedLog log;
+    private final Instant from;
     private final ModSeq end;
     private final Runnable step;
     private final Authors authors;
+    private long first = Long.MAX_VALUE;
     private boolean isDamaged;
 
     /**
      * Reads this log.
      *
+     * @param from the entries before the first one of this time or later are ignored
      * @param end later entries are ignored, so that all replays agree
      * @param step called for each entry
      */
-    WholePast(ShippedLog log, ModSeq end, Groups groups, Runnable step) {
+    WholePast(ShippedLog log, Instant from, ModSeq end, Groups groups, Runnable step) {
         this.log = log;
+        this.from = from;
         this.end = end;
         this.step = step;
         authors = new Authors(unlessDamaged(log::latest).orElse(AccountState.EMPTY), groups);
@@ -86,7 +91,8 @@ final class WholePast {
                     @Override
                     public boolean visit(AccountState before, ModSeq seq, Entry entry) {
                         step.run();
-                        return !seq.isAfter(end) && visitor.visit(before, seq, entry);
+                        return !seq.isAfter(end)
+                                && (isTooEarly(seq, entry) || visitor.visit(before, seq, entry));
                     }
 
                     @Override
@@ -95,6 +101,14 @@ final class WholePast {
                     }
                 };
         return unlessDamaged(() -> log.replay(upToEnd));
+    }
+
+    /** By position, as a clock can have gone back since. */
+    private boolean isTooEarly(ModSeq seq, Entry entry) {
+        if (!entry.time().isBefore(from)) {
+            first = Math.min(first, seq.value());
+        }
+        return seq.value() < first;
     }
 
     private Optional<AccountState> unlessDamaged(Supplier<AccountState> read) {

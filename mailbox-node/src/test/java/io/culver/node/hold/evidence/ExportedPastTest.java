@@ -117,6 +117,7 @@ class ExportedPastTest extends OneCustodian {
         var past =
                 new WholePast(
                         owners().shipped(ada.id()),
+                        Instant.MIN,
                         owners().lastChange(ada.id()),
                         evidence.sources().groups(),
                         () -> {});
@@ -253,8 +254,11 @@ class ExportedPastTest extends OneCustodian {
     }
 
     @Test
-    void hidesPeopleOfOtherDomainsFromTheOfficerOfOne() {
+    void hidesOtherDomainsAndTheOlderPastFromTheOfficerOfOneDomain() {
+        append(mail("zebra"));
+        empty("INBOX");
         append(mail("gone"));
+        ada = custodian(ada.id(), ada.login(), clock.instant());
         var stranger = new Origin.Operator(Optional.of(new LoginName("zed@zebra.example")), false);
         var expunge =
                 new Request.Expunge(mailbox("INBOX").id(), mailbox("INBOX").messages().uids());
@@ -279,9 +283,11 @@ class ExportedPastTest extends OneCustodian {
                                         "case", officer, List.of(ada), Query.ALL, true, List.of()),
                                 _ -> {}));
 
+        assertEquals(List.of(mail("gone")), files.texts(".eml"));
+        assertEquals(List.of("expunge"), files.rows("history.csv", "kind"));
         assertFalse(files.toString().contains("zebra"));
         assertEquals(
-                List.of("administrator zed@zebra.example"),
+                List.of("login password Phone", "administrator zed@zebra.example"),
                 open(export()).rows("index.csv", "deleted_by"));
     }
 
