@@ -46,8 +46,8 @@ final class AccountRepair {
             return Optional.empty(); // the entries that were just read may be of the new life
         }
         LogCut.Result result = cut.cut(begun);
-        if (!guard.keeps(
-                account)) { // else the new life skips their ids, and they go with the account
+        // Under legal hold they stay: the new life skips their ids, and they go with the account.
+        if (!guard.keeps(account)) {
             deleteContentsFrom(account, result.nextEmail());
         }
         labels.repair(account, result.nextEmail());
