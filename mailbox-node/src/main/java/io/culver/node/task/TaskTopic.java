@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /** Long work with a number. */
 public record TaskTopic(
@@ -28,6 +29,7 @@ public record TaskTopic(
         OperationDispatcher dispatcher,
         Access access,
         StoredFiles files,
+        BooleanSupplier usesHolds,
         Clock clock)
         implements Topic {
     public static final Commands<TaskTopic> COMMANDS =
@@ -67,7 +69,15 @@ public record TaskTopic(
             }
         });
 
-        return new TaskTopic(rows, tasks, runner, dispatcher, access.access(), files, node.clock());
+        return new TaskTopic(
+                rows,
+                tasks,
+                runner,
+                dispatcher,
+                access.access(),
+                files,
+                core.mail().store().positions()::hasHolds,
+                node.clock());
     }
 
     /**

@@ -140,11 +140,15 @@ record VisibleTasks(Call<TaskTopic> on) {
                 result.filter(_ -> isShown));
     }
 
+    /**
+     * Until the first officer or hold, programs get the results that earlier versions gave them.
+     */
     private boolean mayRevealHolds(TaskRow.Work work) {
         return !on.caller().isOperator()
                 && work.caller().equals(Caller.OPERATOR.key())
                 && TaskArguments.tryToRead(on.topic().dispatcher(), work)
                         .filter(Operation::carriesHolds)
-                        .isPresent();
+                        .isPresent()
+                && on.topic().usesHolds().getAsBoolean();
     }
 }

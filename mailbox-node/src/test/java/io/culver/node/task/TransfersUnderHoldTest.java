@@ -267,7 +267,10 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
         long task = home.start(OPERATOR, new PackAccount(NAME));
         assertTrue(home.finish(task).result().isPresent());
 
-        Task shown = home.run(home.administrator("root"), new ShowTask(task));
+        var root = home.administrator("root");
+        assertTrue(home.run(root, new ShowTask(task)).result().isPresent(), "as before 0.5");
+        hold(home);
+        Task shown = home.run(root, new ShowTask(task));
 
         assertEquals(TaskState.DONE, shown.state());
         assertEquals(Optional.empty(), shown.result());
