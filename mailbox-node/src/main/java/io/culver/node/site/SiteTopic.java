@@ -33,6 +33,7 @@ import io.culver.node.site.rescue.RangeRescue;
 import io.culver.node.site.rescue.RescueParts;
 import io.culver.node.site.rescue.SiteRescue;
 import io.culver.node.site.standby.ReinitWalk;
+import io.culver.node.site.standby.ShippedHolds;
 import io.culver.node.site.standby.SiteParts;
 import io.culver.node.site.standby.StandbyCommands;
 import io.culver.node.site.standby.StandbyNode;
@@ -230,6 +231,10 @@ public final class SiteTopic implements Topic {
                 && node.core().copy().since().isEmpty()) {
             primary.awaitStandby();
         }
+    }
+
+    public ShippedHolds holds() {
+        return new ShippedHolds(node);
     }
 
     StandbyNode node() {

@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
  * between any two steps of a pass, where the link breaks, and where a process dies.
  */
 final class SiteSimulation {
-    private static final Set<String> WRITES =
+    static final Set<String> WRITES =
             Set.of(
                     "add",
                     "replace",
@@ -59,7 +59,7 @@ final class SiteSimulation {
                     "swapBeforeCommit");
 
     /** Passes through all handlers, as the end of a process does. */
-    private static final class Kill extends Error {
+    static final class Kill extends Error {
         private static final long serialVersionUID = 1L;
     }
 
