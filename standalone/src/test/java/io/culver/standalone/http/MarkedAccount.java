@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -47,6 +48,9 @@ final class MarkedAccount {
 
     /** The words that it does not. */
     static final List<String> LEFT = words("formername push brand receiver group");
+
+    /** All that it has got. */
+    final List<String> messages = new ArrayList<>();
 
     private final ServedApi api;
     private final String root;
@@ -116,8 +120,8 @@ final class MarkedAccount {
             client.login(NAME, ServedApi.PASSWORD).orThrow();
             client.command("CREATE " + word("folder")).orThrow();
         }
-        user.append("INBOX", "Subject: " + word("expunged") + "\n\nGone\n");
-        user.append(
+        append("INBOX", "Subject: " + word("expunged") + "\n\nGone\n");
+        append(
                 "INBOX",
                 "Subject: %s\nMessage-ID: <a@b>\nIn-Reply-To: <c@d>\n\n%s"
                         .formatted(word("subject"), (word("body") + "\n").repeat(20_000)));
@@ -128,6 +132,11 @@ final class MarkedAccount {
                 "EXPUNGE",
                 "SETMETADATA INBOX (/private/comment \"" + word("annotation") + "\")",
                 "SETACL INBOX " + NEIGHBOUR + " lr");
+    }
+
+    private String append(String mailbox, String message) {
+        messages.add(message.replace("\n", "\r\n"));
+        return user.append(mailbox, message);
     }
 
     private void useFilters() throws IOException {
@@ -151,7 +160,7 @@ final class MarkedAccount {
         assertEquals(
                 "",
                 user.update("Identity", identity, "textSignature: '" + word("signature") + "'"));
-        String draft = user.append("Drafts", "From: " + NAME + "\nTo: eve@example.net\n\nText\n");
+        String draft = append("Drafts", "From: " + NAME + "\nTo: eve@example.net\n\nText\n");
         user.create(
                 "EmailSubmission", "identityId: '%s', emailId: '%s'".formatted(identity, draft));
         user.upload("It is encrypted, so only its row can be found.");
@@ -193,6 +202,7 @@ final class MarkedAccount {
                                 "into",
                                 "Restored"))
                 .ok();
+        messages.add(messages.getLast()); // the restored draft
         call("account pack", "account", NAME);
         api.run(new MakeLoginLink(new LoginName(NAME)));
         call("account demand password", "account", NAME, "state", "on");

@@ -29,6 +29,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -98,8 +99,8 @@ abstract class WholeAccountContract {
             erase(target, "target", id);
             Eventually.eventually(() -> markers(id).inBucket(bucket).places().isEmpty());
             clock.lag(STATED_TIME.negated());
-            letExpire(source);
-            letExpire(target);
+            letExpire(source, clock);
+            letExpire(target, clock);
         }
         for (String site : List.of("source", "target")) {
             assertEquals(
@@ -112,6 +113,13 @@ abstract class WholeAccountContract {
     private ServedApi serve(String site, Map<String, ?> bucket) throws IOException {
         Map<String, Object> settings = new HashMap<>(storeSettings(site));
         settings.putAll(bucket);
+        settings.putAll(features(relayPort));
+        return JmapUser.serve(folder.resolve(site), settings, clock);
+    }
+
+    /** The settings that {@link MarkedAccount} needs, and a bucket that waits for nothing. */
+    static Map<String, Object> features(int relayPort) {
+        Map<String, Object> settings = new HashMap<>();
         Stream.of(
                         "lmtp.enabled=true",
                         "lmtp.port=0",
@@ -127,7 +135,7 @@ abstract class WholeAccountContract {
                         "objects.round=1s")
                 .map(it -> it.split("=", 2))
                 .forEach(it -> settings.put("culver." + it[0], it[1]));
-        return JmapUser.serve(folder.resolve(site), settings, clock);
+        return settings;
     }
 
     private static Traces markers(AccountId id) {
@@ -191,7 +199,7 @@ abstract class WholeAccountContract {
     }
 
     /** Takes one pass of each round that would have run meanwhile. */
-    private void letExpire(ServedApi api) {
+    static void letExpire(ServedApi api, Clock clock) {
         MailboxNode node = api.server.node().orElseThrow();
         for (Round round : node.rounds()) {
             if (round.period().compareTo(Duration.ofMinutes(5)) >= 0) {
@@ -231,7 +239,11 @@ abstract class WholeAccountContract {
 
     /** Returns what the command has printed. */
     private String run(String site, String command) {
-        String[] words = (command + " --data=" + folder.resolve(site)).split(" ", -1);
+        return run(folder.resolve(site), command);
+    }
+
+    static String run(Path data, String command) {
+        String[] words = (command + " --data=" + data).split(" ", -1);
         var output = new StringWriter();
         var writer = new PrintWriter(output, true);
         assertEquals(

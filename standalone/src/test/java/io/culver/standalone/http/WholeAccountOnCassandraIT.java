@@ -11,6 +11,10 @@ import java.util.Map;
 class WholeAccountOnCassandraIT extends WholeAccountContract {
     @Override
     Map<String, Object> storeSettings(String site) {
+        return keyspaceOf(site);
+    }
+
+    static Map<String, Object> keyspaceOf(String site) {
         CassandraNode node = CassandraNode.shared();
         String contact = node.contactPoint().getHostString() + ":" + node.contactPoint().getPort();
         return Map.of(
