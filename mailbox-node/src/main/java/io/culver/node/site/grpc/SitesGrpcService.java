@@ -84,13 +84,9 @@ public final class SitesGrpcService extends SitesGrpc.SitesImplBase {
                     public <Q, R> ServerCall.Listener<Q> interceptCall(
                             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
                         String token = Objects.requireNonNullElse(headers.get(TOKEN), "");
+                        Primary called = primary.apply(token, releaseIn(headers));
                         return Contexts.interceptCall(
-                                Context.current()
-                                        .withValue(
-                                                CALLED, primary.apply(token, releaseIn(headers))),
-                                call,
-                                headers,
-                                next);
+                                Context.current().withValue(CALLED, called), call, headers, next);
                     }
                 });
     }

@@ -49,6 +49,7 @@ final class AccountTurn implements LogCopy.Watcher {
     private final AccountId account;
     private final LeftOutRows.Row row;
     private final NameCopy names;
+    private final InterruptedSweep sweep;
     private final Instant begun;
     private final boolean wasLeftOut;
     private final boolean wantsRecord;
@@ -60,7 +61,6 @@ final class AccountTurn implements LogCopy.Watcher {
     private volatile Instant deadline = Instant.MAX;
     private Optional<Own> prepared = Optional.empty();
     private Optional<ModSeq> reached = Optional.empty();
-    private Optional<Roaring64Bitmap> presentThere = Optional.empty();
     private boolean isErased;
     private boolean isDetached;
     private boolean hasEnded;
@@ -82,6 +82,7 @@ final class AccountTurn implements LogCopy.Watcher {
         wantsRecord = withRecord || wasLeftOut;
         account = row.key().id();
         names = new NameCopy(node, primary);
+        sweep = new InterruptedSweep(node, primary, account);
         complete = row.complete();
         name = row.stored().flatMap(LeftOut::account);
         copied = row.stored().map(LeftOut::copied).orElse(0L);
@@ -181,10 +182,6 @@ final class AccountTurn implements LogCopy.Watcher {
 
     private boolean isPacked() {
         return row.stored().filter(it -> it.cause() == LeftOut.Cause.PACKED).isPresent();
-    }
-
-    private boolean isUnderHold() {
-        return node.owners().guard().keeps(account);
     }
 
     private Optional<LeftOut> leftOut(LeftOut.Cause cause, String reason) {
@@ -292,7 +289,7 @@ final class AccountTurn implements LogCopy.Watcher {
         Verdict.Name named = nameOf(both.own);
         if (named == Verdict.Name.NONE) {
             complete = Optional.empty();
-        } else if (isDiscarded() && !isPacked() && isUnderHold()) {
+        } else if (isDiscarded() && !isPacked() && node.owners().guard().keeps(account)) {
             row.store(unfinished()); // the hold has arrived after the operator's command
         }
         // This reads the whole account, so only where it can matter.
@@ -300,11 +297,8 @@ final class AccountTurn implements LogCopy.Watcher {
                 there.differs()
                         && named != Verdict.Name.NONE
                         && !isDiscarded()
-                        && both.own
-                                .head
-                                .filter(it -> (isRescued(it) && !isUnderHold()) || neverHadMail())
-                                .isPresent();
-        Verdict.Log log = both.own.head.map(AccountTurn::logOf).orElse(Verdict.Log.NONE);
+                        && both.own.head.filter(it -> isRescued(it) || neverHadMail()).isPresent();
+        Verdict.Log log = both.own.head.map(Verdict.Log::of).orElse(Verdict.Log.NONE);
         return Verdict.of(new Verdict.Here(named, log, mark(), isExpendable), there);
     }
 
@@ -313,13 +307,6 @@ final class AccountTurn implements LogCopy.Watcher {
             return Verdict.Name.LIVE;
         }
         return node.here().has(account) ? Verdict.Name.DELETED : Verdict.Name.NONE;
-    }
-
-    private static Verdict.Log logOf(Head head) {
-        if (head.isFollowing()) {
-            return Verdict.Log.BEGUN;
-        }
-        return head.isClosed() ? Verdict.Log.CLOSED : Verdict.Log.OPEN;
     }
 
     private Verdict.Mark mark() {
@@ -333,19 +320,11 @@ final class AccountTurn implements LogCopy.Watcher {
         Own own = both.own;
         Primary.Account there = both.there;
         var records = new RecordCopy(node);
-        RecordCopy.require(
-                records.writeUnsent(account, own.unsent, there.unsent())
-                        || records.writeUnsent(
-                                account, node.records().unsent(account), there.unsent()));
+        records.replaceUnsent(account, own.unsent, there.unsent());
         followLog(both, isFirst);
-        if (there.record().isPresent()) {
-            AccountRecord next = there.record().get();
-            AccountRecord before = own.record.orElseGet(() -> recordOf(next.entry()));
-            // An erasure at the primary must not take the credentials from the standby's history.
-            records.write(
-                    before,
-                    next.isErased() ? before.withLogins(next.logins().or(before::logins)) : next);
-        }
+        there.record()
+                .ifPresent(
+                        it -> records.write(own.record.orElseGet(() -> recordOf(it.entry())), it));
         finish(there, own.entry);
     }
 
@@ -365,6 +344,7 @@ final class AccountTurn implements LogCopy.Watcher {
     /** Counts only until the account was complete once. Later, the primary could make up a fork. */
     private boolean isRescued(Head head) {
         return complete.isEmpty()
+                && !node.owners().guard().keeps(account) // its history must be packed
                 && node.rows()
                         .isRescued(
                                 account,
@@ -435,14 +415,7 @@ final class AccountTurn implements LogCopy.Watcher {
     private void finish(Primary.Account there, Optional<DirectoryEntry> before) {
         if (there.standing() == Primary.Standing.DELETED) {
             node.here().entry(account).ifPresent(names::delete);
-            there.record()
-                    .filter(it -> !it.isErased() || !node.here().has(account))
-                    .ifPresent(it ->
-                            names.writeDeleted(
-                                    it.entry(),
-                                    it.deleted()
-                                            .filter(_ -> before.isEmpty())
-                                            .orElseGet(node::now)));
+            there.record().ifPresent(it -> names.writeDeleted(it, before.isPresent()));
             node.core().indexCopies().forget(account);
             return;
         }
@@ -462,19 +435,6 @@ final class AccountTurn implements LogCopy.Watcher {
         }
     }
 
-    /**
-     * A legal hold can interrupt a sweep. Then the primary's past names deleted contents for as
-     * long as the hold lasts.
-     */
-    private boolean mayBeSwept(EmailId email) {
-        if (presentThere.isEmpty() && isUnderHold()) {
-            AccountState state =
-                    node.owners().shipped(account).stateOf(primary.snapshot(account, true));
-            presentThere = Optional.of(NewContents.of(state));
-        }
-        return presentThere.filter(it -> !it.contains(email.value())).isPresent();
-    }
-
     private String lacks() {
         return "It lacks %s messages that the primary cannot read: run 'culver account verify --content' there"
                 .formatted(missing.size());
@@ -482,7 +442,7 @@ final class AccountTurn implements LogCopy.Watcher {
 
     @Override
     public void missing(EmailId email) {
-        if (isErased || mayBeSwept(email)) {
+        if (isErased || sweep.mayHaveDeleted(email)) {
             return;
         }
         if (missing.size() >= SiteLimits.MISSING) {

@@ -6,6 +6,7 @@ import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.node.record.AccountRecord;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
@@ -89,7 +90,12 @@ record NameCopy(StandbyNode node, Primary primary) {
     }
 
     /** Records what an account was when the primary deleted it. */
-    void writeDeleted(DirectoryEntry entry, Instant time) {
+    void writeDeleted(AccountRecord record, boolean wasLiveHere) {
+        DirectoryEntry entry = record.entry();
+        if (record.isErased() && node.here().has(entry.account())) {
+            return;
+        }
+        Instant time = record.deleted().filter(_ -> !wasLiveHere).orElseGet(node::now);
         Optional<Deletion> own = directory().findDeletion(entry.account());
         if (own.filter(
                         it ->

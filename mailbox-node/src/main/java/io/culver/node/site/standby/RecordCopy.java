@@ -44,7 +44,10 @@ public record RecordCopy(StandbyNode node) {
 
     /** Writes all but the names. */
     public void write(AccountRecord before, AccountRecord next) {
-        new AccountRecords(node.store(), accounts()).write(before, next, node::newId);
+        // An erasure at the primary must not take the credentials from the standby's history.
+        AccountRecord kept =
+                next.isErased() ? before.withLogins(next.logins().or(before::logins)) : next;
+        new AccountRecords(node.store(), accounts()).write(before, kept, node::newId);
     }
 
     /**
@@ -107,6 +110,13 @@ public record RecordCopy(StandbyNode node) {
                                 version,
                                 new IndexManifest(node.newId(), next.get()))
                         : version.isEmpty() || rows.delete(StoredGlobalScripts.ROW, version.get()));
+    }
+
+    /** Tries once more if the positions are no longer those from before. */
+    void replaceUnsent(AccountId account, Unsent before, Unsent next) {
+        require(
+                writeUnsent(account, before, next)
+                        || writeUnsent(account, node.records().unsent(account), next));
     }
 
     /** Returns false if the positions are no longer those from before. */

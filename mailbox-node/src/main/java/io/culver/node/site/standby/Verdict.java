@@ -1,6 +1,7 @@
 package io.culver.node.site.standby;
 
 import io.culver.mailbox.owner.ShippedLog;
+import io.culver.mailbox.store.Head;
 import io.culver.node.site.link.Primary;
 
 /** What a pass does with an account. {@link #of} decides it from the states of both sites. */
@@ -38,7 +39,14 @@ enum Verdict {
         BEGUN,
         /** Also if it is held or damaged. */
         OPEN,
-        CLOSED
+        CLOSED;
+
+        static Log of(Head head) {
+            if (head.isFollowing()) {
+                return BEGUN;
+            }
+            return head.isClosed() ? CLOSED : OPEN;
+        }
     }
 
     /** What an earlier pass or an operator has stored about the account. */
