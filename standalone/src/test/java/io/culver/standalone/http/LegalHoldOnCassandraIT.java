@@ -25,6 +25,7 @@ import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.net.SmtpSink;
 import io.culver.testkit.proof.Proof;
 import io.culver.testkit.proof.ProofGroup;
+import io.micrometer.core.instrument.Counter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,9 @@ class LegalHoldOnCassandraIT {
             // The neighbour has no hold, and shows that sweeping works.
             eventually(() -> sweep(node.core()).equals(List.of(id)));
             WholeAccountContract.letExpire(north, clock);
+            Counter rounds = node.core().node().meters().counter("culver_objects_rounds_total");
+            double before = rounds.count();
+            collectUntil(() -> rounds.count() >= before + 2);
             assertEquals(List.of(), new Traces().id(id.value()).inBucket(bucket).missing());
 
             Path export = folder.resolve("evidence.zip");
@@ -80,7 +85,7 @@ class LegalHoldOnCassandraIT {
             release(node, id);
             eventually(() -> sweep(node.core()).isEmpty());
             run(NORTH, "domain remove " + DOMAIN);
-            eventually(() -> new Traces().id(id.value()).inBucket(bucket).places().isEmpty());
+            collectUntil(() -> new Traces().id(id.value()).inBucket(bucket).places().isEmpty());
             advance(Duration.ofDays(92));
             WholeAccountContract.letExpire(north, clock);
         }
@@ -172,6 +177,15 @@ class LegalHoldOnCassandraIT {
                 .map(it -> it.entry().account())
                 .filter(it -> directory.findDeletion(it).isPresent())
                 .toList();
+    }
+
+    /**
+     * A node deletes no object while its clock differs from the bucket's, which a test cannot set.
+     */
+    private void collectUntil(Callable<Boolean> condition) {
+        clock.lag(Duration.ZERO);
+        eventually(condition);
+        clock.lag(passed.negated());
     }
 
     private void advance(Duration time) {
