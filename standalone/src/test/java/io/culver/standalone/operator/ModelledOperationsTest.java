@@ -1,9 +1,11 @@
 package io.culver.standalone.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.node.Operations;
+import io.culver.node.api.Operation;
 import io.culver.node.api.OperationType;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * Each operation that changes something is a {@link Step}, or is listed here with the reason why
  * not.
  */
-class ModelledOperationsTest {
+public class ModelledOperationsTest {
     /** The reason, and the operations. */
     private static final Map<String, String> NOT_MODELLED =
             Map.of(
@@ -25,19 +27,46 @@ class ModelledOperationsTest {
                     "changes where later mail goes, and the model delivers by login name to INBOX: SieveDeliveryTest, RecipientsTest",
                     "absence set, group address add, group address remove, account alias, filter add, filter remove, sieve activate, sieve check, sieve deactivate, sieve delete, sieve delete-global, sieve put, sieve put-global",
                     "commits to the log as clients do, which the simulation of frontend-imap has, with restores to a moment",
-                    "account bring-back, account restore, account undo, mailbox create, mailbox delete, mailbox rename, mailbox seen, mailbox use, message undelete, timeline undo",
-                    "sets limits and times that the model never reaches: DomainsTest, TrashAndJunkTest",
-                    "account expiry, account quota, account retention, domain add, domain recount, domain remove, domain set",
+                    "mailbox create, mailbox rename, mailbox seen, mailbox use",
+                    "sets limits that the model never reaches: DomainsTest",
+                    "account quota, domain add, domain recount, domain set",
                     "the model has no groups, and one form of names: MoveAccountTest, NameFormCommandTest",
                     "account names, account shared, group add, group remove",
                     "needs an account that follows another server: KeepUidsTest",
-                    "account open, account uidls",
+                    "account uidls",
                     "needs the history of a standby: StandbyTest",
-                    "site erase, site restore, site give-up, site confirm",
+                    "site restore, site give-up, site confirm",
                     "changes no mail, number or right",
                     "dialogue start, dialogue stop, event confirm, export, file clear, file delete, receiver remove, receiver renew, receiver test, account person, domain brand, search verify",
                     "runs at the beginning or the end of each seed",
                     "account verify, receiver add");
+
+    /** These change what a whole site is or has. The standby's simulation has legal holds, too. */
+    private static final String OF_SITES =
+            "site (add|follow|pause|resume|reinit|demote|remove|promote|rescue|restore|give-up|confirm)";
+
+    /**
+     * Whether it changes something, and no simulation runs it under legal hold. {@code
+     * HarmlessOperationsTest} checks that it destroys nothing.
+     */
+    public static boolean countsAsHarmless(OperationType type) {
+        return !type.description().reads()
+                && !type.name().matches(OF_SITES)
+                && Stream.of(Step.values())
+                        .filter(it -> !HoldSimulation.LEFT_OUT.contains(it))
+                        .flatMap(Step::commands)
+                        .noneMatch(type.name()::equals);
+    }
+
+    @Test
+    void whatDeletesForGoodIsAStepUnderHold() throws NoSuchMethodException {
+        for (OperationType type : Operations.ALL) {
+            boolean canDelete =
+                    type.record().getMethod("deletesForGood").getDeclaringClass()
+                            != Operation.class;
+            assertFalse(canDelete && countsAsHarmless(type), type.name());
+        }
+    }
 
     @Test
     void noOperationIsForgotten() {

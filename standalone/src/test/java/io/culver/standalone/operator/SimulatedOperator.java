@@ -368,7 +368,7 @@ final class SimulatedOperator {
         return true;
     }
 
-    private static String importing(int port, String account) {
+    static String importing(int port, String account) {
         return "import --from=imap://127.0.0.1:%s --insecure-plaintext --user=old --password=PASSWORD --account=%s"
                 .formatted(port, account);
     }

@@ -36,7 +36,7 @@ class SimulatedOperatorTest {
     @AfterAll
     static void eachStepHasSucceeded() {
         if (seeds().count() > 1) {
-            assertEquals(EnumSet.allOf(Step.class), SUCCEEDED);
+            assertEquals(EnumSet.range(Step.DELIVER, Step.INDEX), SUCCEEDED);
         }
     }
 }

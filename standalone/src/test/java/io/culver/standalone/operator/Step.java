@@ -39,7 +39,31 @@ enum Step {
     LOSE_SITE(0, "site promote", "site rescue"),
     SHARE(3, "mailbox share"),
     ACT_FOR_OTHERS(1, "account acts-for-others"),
-    INDEX(3, "search rebuild");
+    INDEX(3, "search rebuild"),
+
+    /** Only {@link HoldSimulation} takes the following steps, as they need time to pass. */
+    WAIT(0),
+    OUTWAIT_RETENTION(0),
+    EXPIRE(0, "account expiry"),
+    SET_RETENTION(0, "account retention"),
+    DROP_PAST(0),
+    DELETE_MAILBOX(0, "mailbox delete"),
+    BRING_BACK(
+            0,
+            "account bring-back",
+            "account restore",
+            "account undo",
+            "message undelete",
+            "timeline undo"),
+    DELETE_NOW(0),
+    ERASE(0, "site erase"),
+    REMOVE_DOMAIN(0, "domain remove"),
+    FOLLOW(0, "account open"),
+    ROTATE_KEY(0),
+    HOLD(0, "hold add"),
+    RELEASE(0, "hold release", "hold approve"),
+    SEARCH(0, "hold search"),
+    EXPORT(0, "hold export");
 
     /** Those that can come while a task waits. */
     static final List<Step> MEANWHILE = List.of(DELIVER, ADD, RENAME, DELETE, UNDELETE, KILL);
