@@ -158,7 +158,7 @@ final class Twins implements AutoCloseable {
             var _ =
                     mail.store()
                             .blobs()
-                            .get(account, meta.getKey(), meta.getValue().blob().id(), 0);
+                            .beginnings(account, Map.of(meta.getKey(), meta.getValue().blob()));
         }
     }
 
