@@ -181,7 +181,7 @@ record CustomerSteps(HoldWorld world) {
                         "mailbox",
                         "INBOX",
                         "with",
-                        guest,
+                        "$staff@" + Twins.DOMAIN,
                         "rights",
                         "lr");
     }

@@ -135,9 +135,7 @@ final class HoldSimulation {
             case DELETE -> customer.delete(account());
             case DELETE_NOW -> customer.deleteNow(account());
             case UNDELETE ->
-                    customer.delete(account())
-                            && pass(Duration.ofDays(world.oneOf(List.of(1, 1, 15))))
-                            && customer.undelete();
+                    customer.delete(account()) && pass(Duration.ofHours(2)) && customer.undelete();
             case REMOVE_DOMAIN -> customer.removeDomain();
             case INDEX -> customer.call(Twins.ROOT, "search rebuild", account());
             case DECLARE_ORIGINAL -> operator.run("account resync --all");

@@ -109,6 +109,9 @@ final class OperatorSteps {
 
     /** A hold refuses the operator. Another administrator must not notice it. */
     boolean erase(Account account) {
+        if (here().held.core().mail().owners().guard().isPaused()) {
+            world.pass(Duration.ofDays(8)); // until then, only the operator may erase
+        }
         int number = here().held.accounts.indexOf(account.id);
         Function<Twin, String> id = it -> it.accounts.get(number).toString();
         var _ = customer.delete(account);
