@@ -37,9 +37,11 @@ final class Onlookers {
                     "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\"\\p{XDigit}{8}\"|127.0.0.1:\\d+");
 
     /**
-     * The size of an index depends on when it was last written. Its count of messages is compared.
+     * Size and position of an index depend on when it was last written. Its count of messages is
+     * compared.
      */
-    private static final String INDEX_FILES = "\"octets\":\\d+,\"files\":\\d+";
+    private static final String INDEX_FILES =
+            "\"octets\":\\d+,\"files\":\\d+|\"index\":\\{\"change\":\\d+";
 
     /** Kept mail takes room, which administrators of all domains can see, as the manual says. */
     private static final String BUCKET_SIZE = "\"objects\":\\d+,\"octets\":\\d+";
