@@ -6,6 +6,7 @@ import io.culver.standalone.config.ConfigurationException;
 import io.culver.storage.UnusableStoreException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -27,6 +28,7 @@ public final class ErrorText {
             case NoSuchFileException e -> "no such file: " + text(e);
             case FileAlreadyExistsException e -> "file exists already: " + text(e);
             case AccessDeniedException e -> "no permission: " + text(e);
+            case IOException e when text(e).contains("No space left on device") -> text(e);
             case UnusableStoreException e -> text(e);
             case UncheckedIOException e -> text(e);
             case IllegalArgumentException e -> text(e);

@@ -3,6 +3,7 @@ package io.culver.standalone.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.grpc.Status;
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** Commands explain failures in one line. */
@@ -14,5 +15,12 @@ class ErrorTextTest {
         assertEquals(
                 "the running Culver is an earlier version without this command: upgrade it",
                 ErrorText.of(unknown.asRuntimeException()));
+    }
+
+    @Test
+    void aFullDiskIsNothingUnexpected() {
+        assertEquals(
+                "No space left on device",
+                ErrorText.of(new IOException("No space left on device")));
     }
 }
