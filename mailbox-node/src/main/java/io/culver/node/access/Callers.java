@@ -245,6 +245,15 @@ public final class Callers {
         return chainOf(caller).holder().map(this::personOf).orElse(Person.OPERATOR);
     }
 
+    /** Whether the {@link Person} with this name and id still has their rights. */
+    public boolean isPresent(String name, String id) {
+        return id.equals(Person.OPERATOR.id())
+                || administrators
+                        .find(new LoginName(name))
+                        .filter(it -> it.id().equals(id) && !administrators.hasEnded(it))
+                        .isPresent();
+    }
+
     private Person personOf(Administrator it) {
         List<String> marks = new ArrayList<>();
         forms.of(it.name()).forEach(name -> marks.add("name " + name));

@@ -151,7 +151,7 @@ public record Approvals(
                             + number
                             + ": it must be made again");
         }
-        HoldRequest approved = request.approvedBy(second.name(), now());
+        HoldRequest approved = request.approvedBy(second.name(), second.id(), now());
         store.actions(matter).add(action(Kind.APPROVED, request, second.name(), Optional.empty()));
         replace(matter, request, approved);
         return approved;
@@ -184,7 +184,19 @@ public record Approvals(
     private boolean isValid(HoldRequest request) {
         Instant now = now();
         return now.isAfter(request.changed().minus(HoldLimits.SKEW))
-                && now.isBefore(request.changed().plus(HoldLimits.VALIDITY));
+                && now.isBefore(request.changed().plus(HoldLimits.VALIDITY))
+                && !hasLostApprover(request);
+    }
+
+    /**
+     * Removing an officer whose token was stolen must also end the approvals that wait for their
+     * use.
+     */
+    private boolean hasLostApprover(HoldRequest request) {
+        return request.state() == State.APPROVED
+                && request.approverId()
+                        .filter(id -> !callers.isPresent(request.approver().orElseThrow(), id))
+                        .isPresent();
     }
 
     private List<Custodian> readable(Matter matter, Caller caller) {
@@ -217,6 +229,7 @@ public record Approvals(
                 asker.name(),
                 asker.id(),
                 asker.marks(),
+                Optional.empty(),
                 Optional.empty(),
                 needsSecond ? State.WAITING : State.APPROVED,
                 now());

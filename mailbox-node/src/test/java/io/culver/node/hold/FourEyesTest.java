@@ -185,4 +185,13 @@ public class FourEyesTest extends MatterRig {
         passDays(7);
         waits(this::search);
     }
+
+    @Test
+    void anApprovalEndsWithItsOfficer() {
+        long request = waits(this::search);
+        run(officer("carl"), new ApproveRequest(ORDER, request));
+        run(new RemoveAdministrator(new LoginName("carl"), false));
+        var _ = officer("carl");
+        assertTrue(waits(this::search) > request);
+    }
 }

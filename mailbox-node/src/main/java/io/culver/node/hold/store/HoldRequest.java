@@ -23,6 +23,7 @@ public record HoldRequest(
         String askerId,
         List<String> askerMarks,
         Optional<String> approver,
+        Optional<String> approverId,
         State state,
         Instant changed) {
     public enum Purpose {
@@ -38,7 +39,7 @@ public record HoldRequest(
         USED
     }
 
-    public HoldRequest approvedBy(String officer, Instant now) {
+    public HoldRequest approvedBy(String officer, String officerId, Instant now) {
         return new HoldRequest(
                 number,
                 purpose,
@@ -48,6 +49,7 @@ public record HoldRequest(
                 askerId,
                 askerMarks,
                 Optional.of(officer),
+                Optional.of(officerId),
                 State.APPROVED,
                 now);
     }
@@ -62,6 +64,7 @@ public record HoldRequest(
                 askerId,
                 askerMarks,
                 approver,
+                approverId,
                 next,
                 now);
     }
@@ -76,6 +79,7 @@ public record HoldRequest(
                 askerId,
                 askerMarks,
                 approver,
+                approverId,
                 state,
                 changed);
     }
