@@ -34,7 +34,11 @@ class AuditSentencesTest {
     private static List<String> actionsIn(String source) {
         Matcher method = METHOD.matcher(source);
         boolean changes = !source.contains("reads = true") && !source.contains("Right.LOGIN");
-        if (!changes || !method.find() || !NAMES_SOMETHING.matcher(method.group()).find()) {
+        boolean isSecret = source.contains("right = Right.HOLDS"); // no domain's audit has these
+        if (!changes
+                || isSecret
+                || !method.find()
+                || !NAMES_SOMETHING.matcher(method.group()).find()) {
             return List.of();
         }
         return ACTION.matcher(method.group()).results().map(it -> it.group(1)).toList();
