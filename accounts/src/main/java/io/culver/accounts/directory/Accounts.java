@@ -273,9 +273,28 @@ public final class Accounts {
     public void rename(LoginName login, LoginName next, boolean keepsOld) {
         AccountId account = find(login);
         MailLifecycle.Shares shares = mail.shares(account);
+        if (!keepsOld) {
+            new FormerNames(store.sharing()).add(names.entry(login).login());
+        }
         names.rename(login, next, keepsOld);
         shares.recordIn(store.sharing(), account, next);
         groups.rename(account, next);
+    }
+
+    /** As {@link AccountNames#removeAlias}, and records that the name was given up. */
+    public void removeAlias(LoginName login, LoginName alias) {
+        if (names.isOf(alias, find(login))) {
+            new FormerNames(store.sharing()).add(alias);
+        }
+        names.removeAlias(login, alias);
+    }
+
+    /**
+     * Whether a rename or the removal of an alias has freed one of these names. Versions before 0.5
+     * did not record that.
+     */
+    public boolean wasGivenUp(List<LoginName> forms) {
+        return new FormerNames(store.sharing()).containsAny(forms);
     }
 
     /**

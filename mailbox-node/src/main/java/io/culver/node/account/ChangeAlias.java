@@ -38,7 +38,7 @@ public record ChangeAlias(
     @Override
     public Done run(Call<AccountTopic> on) {
         if (remove) {
-            on.accounts().names().removeAlias(account, alias);
+            on.accounts().removeAlias(account, alias);
         } else {
             requireFree(on, account, alias);
             on.accounts().names().addAlias(account, alias);

@@ -80,7 +80,9 @@ public final class HoldTopic implements Topic {
                         core.mail().store().positions(),
                         core.node().clock());
         matters = new VisibleMatters(store, directory, logs);
-        named = new NamedAccounts(directory, core.accounts().forms(), deletions, matters);
+        named =
+                new NamedAccounts(
+                        directory, core.accounts().forms(), core.accounts().accounts(), matters);
         states = new AccountStates(store, logs, directory, deletions, access.access());
         placing =
                 new Placing(

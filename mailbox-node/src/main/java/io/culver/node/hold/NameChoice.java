@@ -63,19 +63,20 @@ final class NameChoice {
         }
         List<Candidate> meant = all.stream().filter(it -> ids.contains(it.id.toString())).toList();
         if (meant.isEmpty()) {
-            List<String> choices =
-                    all.stream()
-                            .map(it -> "--id " + it.id + " (" + it.remark + ")")
-                            .sorted()
-                            .toList();
+
             throw refusal(
                     MailError.INVALID,
                     "several accounts have had the name "
                             + name
                             + ": add one or more of "
-                            + some(choices));
+                            + options(all));
         }
         return meant;
+    }
+
+    static String options(List<Candidate> all) {
+        return some(
+                all.stream().map(it -> "--id " + it.id + " (" + it.remark + ")").sorted().toList());
     }
 
     private static String some(List<String> all) {

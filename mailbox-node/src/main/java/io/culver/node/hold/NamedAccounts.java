@@ -1,12 +1,14 @@
 package io.culver.node.hold;
 
-import io.culver.accounts.directory.AccountDeletion;
+import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.node.hold.NameChoice.Candidate;
 import io.culver.node.hold.store.HoldStore;
 import io.culver.node.hold.store.MatterName;
@@ -20,16 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Finds the accounts that a matter may keep, also deleted ones. A domain's matter keeps only the
  * domain's.
  */
 record NamedAccounts(
-        AccountDirectory directory,
-        NameForms forms,
-        AccountDeletion deletions,
-        VisibleMatters matters) {
+        AccountDirectory directory, NameForms forms, Accounts accounts, VisibleMatters matters) {
     /** Scans the records of deletions once. Fails as {@link NameChoice#choose}. */
     Map<AccountId, LoginName> find(MatterName matter, List<LoginName> names, List<String> ids) {
         // The living go first, so that an account which is being deleted is found at least once.
@@ -51,11 +51,23 @@ record NamedAccounts(
         deleted.removeIf(it -> !isKnown(matter, it));
         String unknown =
                 "no account" + matter.domain().map(it -> " of " + it).orElse("") + " has the name";
-        return NameChoice.choose(
-                names,
-                ids,
-                name -> candidates(name, Optional.ofNullable(living.get(name)), deleted),
-                unknown);
+        Function<LoginName, List<Candidate>> known =
+                name -> candidates(name, Optional.ofNullable(living.get(name)), deleted);
+        names.forEach(it -> requireNoFormerHolder(it, known.apply(it), ids));
+        return NameChoice.choose(names, ids, known, unknown);
+    }
+
+    /**
+     * A customer could rename the account that an order means, and give its name to an empty one.
+     */
+    private void requireNoFormerHolder(LoginName name, List<Candidate> known, List<String> ids) {
+        boolean isChosen = known.stream().anyMatch(it -> ids.contains(it.id().toString()));
+        if (!known.isEmpty() && !isChosen && accounts.wasGivenUp(forms.of(name))) {
+            throw new MailException(
+                    MailError.INVALID,
+                    "an account has given up the name %s, and the audit shows its present one. For another account, add %s; nothing was changed"
+                            .formatted(name, NameChoice.options(known)));
+        }
     }
 
     private List<Candidate> candidates(
@@ -68,7 +80,7 @@ record NamedAccounts(
             DirectoryEntry entry = it.entry();
             if (!Collections.disjoint(spelled, entry.names())) {
                 String remark =
-                        deletions.isRestorable(it)
+                        accounts.deletion().isRestorable(it)
                                 ? "deleted " + it.time().truncatedTo(ChronoUnit.SECONDS)
                                 : "deleted for good";
                 found.putIfAbsent(
@@ -87,7 +99,7 @@ record NamedAccounts(
         if (!isIn(matter, deletion.entry())) {
             return false;
         }
-        if (matter.domain().isEmpty() || deletions.isRestorable(deletion)) {
+        if (matter.domain().isEmpty() || accounts.deletion().isRestorable(deletion)) {
             return true;
         }
         HoldStore store = matters.store();

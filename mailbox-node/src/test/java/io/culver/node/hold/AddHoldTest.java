@@ -21,6 +21,7 @@ import io.culver.model.Octets;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.Release;
+import io.culver.node.account.ChangeAlias;
 import io.culver.node.account.DeleteAccount;
 import io.culver.node.account.RenameAccount;
 import io.culver.node.account.UndeleteAccount;
@@ -40,6 +41,8 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Placing holds. */
 class AddHoldTest extends MatterRig {
@@ -282,5 +285,22 @@ class AddHoldTest extends MatterRig {
         assertEquals(List.of("order", "order-0123456789abcdef"), matters(OPERATOR));
         passDays(1);
         assertFalse(isKept(bob));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNameThatWasGivenUpNeedsAnId(boolean staysAnAliasFirst) {
+        var other = new LoginName("away@a.example");
+        run(new RenameAccount(ADA, other, staysAnAliasFirst));
+        if (staysAnAliasFirst) {
+            run(new ChangeAlias(other, ADA, true));
+        }
+        AccountId decoy = add(ADA);
+
+        assertTrue(
+                refuses(INVALID, "has given up the name " + ADA, () -> hold("order", ADA))
+                        .contains("--id " + decoy));
+        run(new AddHold(ORDER, List.of(ADA, other), List.of(decoy.toString())));
+        assertTrue(isKept(ada) && isKept(decoy));
     }
 }
