@@ -89,7 +89,11 @@ class DeletionArchitectureTest {
                 "forget",
                 "KeyDeleter", // behind the guard
                 "Collector"); // the account has no log
-        assertCallers(Bucket.class, "delete", "Collector"); // no label names them
+        assertCallers(
+                Bucket.class,
+                "delete",
+                "BucketFiles", // search indexes
+                "Collector"); // no label names them
     }
 
     private static void assertCallers(Class<?> port, String methods, String... allowed) {
