@@ -29,9 +29,9 @@ BEYOND_SCHEMAS = [
     r"since: the account was restored",
     r"needs a standard quota for storage",
     r"The code is wrong",
-    r"several accounts have had the name",
+    r"several accounts have had the name|has given up the name",
     # A schema cannot compare values.
-    r"is in the past|must be (after from|later than since|in the years)|this UID is given twice",
+    r"is in the past|must be (after from|later than (--)?since|in the years)|this UID is given twice",
     # The text has a grammar of its own.
     r"script: |Password hash: ",
 ]

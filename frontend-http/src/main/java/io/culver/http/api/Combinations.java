@@ -5,6 +5,7 @@ import io.culver.node.api.OperationType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +14,10 @@ import java.util.stream.Stream;
  */
 final class Combinations {
     private static final String ONE_OR_ALL = "account all, !account !all";
+    private static final String BLANK_CRITERION =
+            Stream.of("custodians", "from", "to", "address", "subject", "text")
+                    .map(it -> it + "~^[\\s\\x1c-\\x1f]*$")
+                    .collect(Collectors.joining(", "));
     private static final String ONE_OR_FILE =
             "account from, !account !from, account domain, from password, from hash, from none, password hash, password none, hash none, account !password !hash !none";
 
@@ -22,6 +27,7 @@ final class Combinations {
      */
     private static final Map<String, String> REFUSED =
             Map.ofEntries(
+                    Map.entry("hold (search|export)", BLANK_CRITERION),
                     Map.entry("account (resync|verify)|search (rebuild|verify|status)", ONE_OR_ALL),
                     Map.entry(
                             "account add",

@@ -42,7 +42,7 @@ public record Query(
 
     public Query {
         if (since.isPresent() && before.isPresent() && !since.get().isBefore(before.get())) {
-            throw new WrongUsage("--since must be earlier than --before");
+            throw new WrongUsage("--before must be later than --since");
         }
         custodians = checked("--custodian", custodians);
         from = checked("--from", from);

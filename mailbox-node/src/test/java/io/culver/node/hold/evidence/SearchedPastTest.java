@@ -99,7 +99,7 @@ class SearchedPastTest extends OneCustodian {
                 "--to may be given 50 times",
                 "'to':[" + "'a',".repeat(EvidenceLimits.VALUES) + "'a']");
         assertRefused(
-                "--since must be earlier",
+                "--before must be later",
                 "'since':'2020-01-02T00:00:00Z','before':'2020-01-01T00:00:00Z'");
     }
 
