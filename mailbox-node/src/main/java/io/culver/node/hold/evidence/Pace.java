@@ -36,10 +36,12 @@ final class Pace {
     void check() {
         steps = 0;
         octets = 0;
-        if (disk.free() < Math.max(EvidenceLimits.RESERVED_OCTETS, disk.reserve())) {
+        long reserved = Math.max(EvidenceLimits.RESERVED_OCTETS, disk.reserve());
+        if (disk.free() < reserved) {
             throw new MailException(
                     MailError.LIMIT,
-                    "the disk of the mailbox node has no room for this: free some, and repeat it");
+                    "the disk of the mailbox node has no room for this, as %s MiB must stay free: free some, and repeat it"
+                            .formatted(reserved >> 20));
         }
         report.run();
     }
