@@ -320,7 +320,8 @@ public final class MailboxNode implements AutoCloseable {
     }
 
     private EvidenceTopic newEvidenceTopic() {
-        return EvidenceTopic.of(core, holds.approvals(), files.files(), process.data());
+        return EvidenceTopic.of(
+                core, holds.approvals(), files.files(), process.data(), sites::lastUnrescued);
     }
 
     private SieveTopic newSieveTopic() {

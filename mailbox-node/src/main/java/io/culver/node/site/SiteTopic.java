@@ -293,4 +293,8 @@ public final class SiteTopic implements Topic {
     public void close() {
         node.close();
     }
+
+    public Optional<Instant> lastUnrescued() {
+        return node().here().formers().lastUnrescued();
+    }
 }

@@ -1,5 +1,6 @@
 package io.culver.node.site;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,6 +30,7 @@ import io.culver.node.hold.HoldTopic;
 import io.culver.node.hold.ReleaseHold;
 import io.culver.node.hold.evidence.ExportHold;
 import io.culver.node.hold.evidence.Findings;
+import io.culver.node.hold.evidence.Gap;
 import io.culver.node.hold.evidence.Query;
 import io.culver.node.hold.evidence.SearchHold;
 import io.culver.node.hold.evidence.Unzipped;
@@ -127,9 +129,11 @@ final class HoldDesk implements AutoCloseable {
     }
 
     Set<String> export(String name) {
-        return Set.copyOf(
-                unzip(withFourEyes(name, ExportHold.of(new MatterName(name), query(List.of()))))
-                        .texts(".eml"));
+        return Set.copyOf(unzip(exported(name)).texts(".eml"));
+    }
+
+    Findings exported(String name) {
+        return withFourEyes(name, ExportHold.of(new MatterName(name), query(List.of())));
     }
 
     /** The subjects of the hits. */
@@ -153,7 +157,9 @@ final class HoldDesk implements AutoCloseable {
     }
 
     private Unzipped unzip(Findings result) {
-        assertTrue(result.complete(), () -> "invariant 1: " + result);
+        long forks = result.gaps().stream().filter(it -> it.reason() == Gap.Reason.FORKED).count();
+        assertEquals(
+                forks, result.unreadable() + result.unsearched(), () -> "invariant 1: " + result);
         return Unzipped.of(files.open(result.file().orElseThrow()));
     }
 

@@ -1,6 +1,7 @@
 package io.culver.node.site;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -164,5 +165,23 @@ class RescuedHoldsTest {
         pair.jump(400);
         assertThrows(MailException.class, pair::join);
         assertEquals(Set.of("first", "lost"), pair.standby.stored(ADA));
+    }
+
+    @Test
+    void anExportSaysThatTheLostPrimaryMayHaveMore() {
+        primary().add(BOB, "bob");
+        var _ = pair.primary.hold("ada");
+        var _ = pair.primary.hold("bob");
+        pair.standby.site.asStandby.setPaused(false);
+        pair.settle();
+        assertTrue(pair.primary.exported("ada").complete());
+        primary().deliver(ADA, "lost");
+        primary().expunge(ADA, _ -> true);
+        pair.force();
+        assertFalse(pair.primary.exported("bob").complete());
+
+        rescueSilently();
+        assertFalse(pair.primary.exported("ada").complete());
+        assertTrue(pair.primary.exported("bob").complete());
     }
 }

@@ -6,6 +6,7 @@ import static io.culver.standalone.http.MarkedAccount.NEIGHBOUR;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Deletion;
@@ -78,7 +79,14 @@ class LegalHoldOnCassandraIT {
             assertEquals(List.of(), new Traces().id(id.value()).inBucket(bucket).missing());
 
             Path export = folder.resolve("evidence.zip");
-            run(NORTH, "hold export order-17 --output=" + export);
+            // The rescue was given up, so the export cannot know that it has all.
+            String output =
+                    WholeAccountContract.run(
+                            1, folder.resolve(NORTH), "hold export order-17 --output=" + export);
+            assertTrue(
+                    output.contains("a forced promotion may have left")
+                            && output.contains("; 1 unreadable"),
+                    output);
             assertEquals(messages.stream().sorted().toList(), messagesIn(export));
             assertFalse(inStore().places().isEmpty());
 

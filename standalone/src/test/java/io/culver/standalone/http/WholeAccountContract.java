@@ -243,11 +243,15 @@ abstract class WholeAccountContract {
     }
 
     static String run(Path data, String command) {
+        return run(0, data, command);
+    }
+
+    static String run(int exit, Path data, String command) {
         String[] words = (command + " --data=" + data).split(" ", -1);
         var output = new StringWriter();
         var writer = new PrintWriter(output, true);
         assertEquals(
-                0,
+                exit,
                 Culver.commandLine(words).setOut(writer).setErr(writer).execute(words),
                 () -> command + ": " + output);
         return output.toString();

@@ -24,6 +24,9 @@ record AccountScan(
         Findings before = dossier.tally().progress();
         Optional<Head> head = sources.store().accountLog().head(custodian.id());
         head.ifPresentOrElse(this::addLog, () -> addGap(Gap.Reason.LOG_MISSING));
+        if (order.isForked(custodian)) {
+            addGap(Gap.Reason.FORKED);
+        }
         if (order.isExport()) {
             addLogins();
         }

@@ -13,17 +13,26 @@ import io.culver.node.hold.VisibleMatters;
 import io.culver.node.hold.store.HoldRequest.Purpose;
 import io.culver.node.hold.store.MatterName;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Search and export of the mail that legal holds keep. */
-public record EvidenceTopic(Approvals approvals, Evidence evidence) implements Topic {
+public record EvidenceTopic(
+        Approvals approvals, Evidence evidence, Supplier<Optional<Instant>> lostPrimary)
+        implements Topic {
     public static final Commands<EvidenceTopic> COMMANDS =
             new Commands<>(List.of(SearchHold.class, ExportHold.class), Map.of());
 
     public static EvidenceTopic of(
-            MailboxService core, Approvals approvals, StoredFiles files, Path data) {
+            MailboxService core,
+            Approvals approvals,
+            StoredFiles files,
+            Path data,
+            Supplier<Optional<Instant>> lostPrimary) {
         var sources =
                 new Evidence.Sources(
                         core.mail().store(),
@@ -33,7 +42,7 @@ public record EvidenceTopic(Approvals approvals, Evidence evidence) implements T
                         core.accounts().loginHistory(),
                         approvals.access());
         return new EvidenceTopic(
-                approvals, new Evidence(sources, files, data, core.node().clock()));
+                approvals, new Evidence(sources, files, data, core.node().clock()), lostPrimary);
     }
 
     /** A mistyped name is refused before a second officer is troubled. */
@@ -62,7 +71,8 @@ public record EvidenceTopic(Approvals approvals, Evidence evidence) implements T
                         query.choose(permit.accounts()),
                         query,
                         purpose == Purpose.EXPORT,
-                        approvals.store().actions(permit.matter()).all());
+                        approvals.store().actions(permit.matter()).all(),
+                        lostPrimary.get());
         Findings result = evidence.collect(order, progress);
         approvals.finish(permit, result.file());
         return result;

@@ -72,6 +72,14 @@ public final class FormerPrimaries {
         return row.sites;
     }
 
+    /** When the latest one was replaced whose rescue is due or given up. */
+    public Optional<Instant> lastUnrescued() {
+        return all().stream()
+                .filter(it -> it.standing() != FormerPrimary.Standing.RESCUED)
+                .map(FormerPrimary::replaced)
+                .max(Instant::compareTo);
+    }
+
     public List<FormerPrimary> due() {
         return all().stream().filter(FormerPrimary::isDue).toList();
     }

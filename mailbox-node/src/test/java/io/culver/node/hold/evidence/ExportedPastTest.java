@@ -280,7 +280,13 @@ class ExportedPastTest extends OneCustodian {
                 open(
                         evidence.collect(
                                 new Order(
-                                        "case", officer, List.of(ada), Query.ALL, true, List.of()),
+                                        "case",
+                                        officer,
+                                        List.of(ada),
+                                        Query.ALL,
+                                        true,
+                                        List.of(),
+                                        Optional.empty()),
                                 _ -> {}));
 
         assertEquals(List.of(mail("gone")), files.texts(".eml"));
@@ -331,7 +337,14 @@ class ExportedPastTest extends OneCustodian {
                     return call.get();
                 };
         var twice =
-                new Order("case", Caller.OPERATOR, List.of(ada, ada), Query.ALL, true, List.of());
+                new Order(
+                        "case",
+                        Caller.OPERATOR,
+                        List.of(ada, ada),
+                        Query.ALL,
+                        true,
+                        List.of(),
+                        Optional.empty());
         List<Findings> progress = new ArrayList<>();
 
         assertEquals(

@@ -137,7 +137,14 @@ abstract class OneCustodian {
     }
 
     Order order(Query query, boolean isExport) {
-        return new Order("case", Caller.OPERATOR, List.of(ada), query, isExport, List.of());
+        return new Order(
+                "case",
+                Caller.OPERATOR,
+                List.of(ada),
+                query,
+                isExport,
+                List.of(),
+                Optional.empty());
     }
 
     Findings export() {
