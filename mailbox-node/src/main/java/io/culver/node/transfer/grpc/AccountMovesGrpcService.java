@@ -13,6 +13,7 @@ import io.culver.node.trail.AccessTrail;
 import io.culver.node.transfer.move.AccountReader;
 import io.culver.node.transfer.move.AccountWriter;
 import io.culver.node.transfer.move.ArrivalCheck;
+import io.culver.node.transfer.move.ArrivalTurns;
 import io.culver.node.transfer.move.Destination;
 import io.culver.node.transfer.move.PastAccount;
 import io.culver.proto.IdCodec;
@@ -47,6 +48,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     private final AccountReader reader;
     private final Streaming streaming;
     private final AccessTrail trail;
+    private final ArrivalTurns turns = new ArrivalTurns(ArrivalTurns.PATIENCE);
 
     /** The accounts that are being written. */
     private final Set<AccountId> arriving = ConcurrentHashMap.newKeySet();
@@ -97,6 +99,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
         var writer = new AccountWriter(here, arriving);
         return new AccountWriteStream<>(
                 writer,
+                turns,
                 () ->
                         WriteAccountResponse.newBuilder()
                                 .addAllDropped(writer.finish())
@@ -109,7 +112,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     public StreamObserver<AccountParts> checkAccount(
             StreamObserver<CheckAccountResponse> response) {
         var check = new ArrivalCheck(here);
-        return new AccountWriteStream<>(check, () -> encode(check.finish()), response);
+        return new AccountWriteStream<>(check, turns, () -> encode(check.finish()), response);
     }
 
     private static CheckAccountResponse encode(ArrivalCheck.Result result) {

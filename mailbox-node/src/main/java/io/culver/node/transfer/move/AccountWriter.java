@@ -22,6 +22,7 @@ import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
@@ -82,6 +83,8 @@ public final class AccountWriter implements Arrival {
     /** Null before the first content. */
     private @Nullable ArrivingReplies replies;
 
+    private List<LoginName> names = List.of();
+
     private AccountPart.Terms terms = AccountPart.Terms.NONE;
 
     /** The numbers that the account had reached here before it was deleted. */
@@ -95,9 +98,9 @@ public final class AccountWriter implements Arrival {
     private boolean isComplete;
 
     /**
-     * Waits for the beginning.
+     * Waits for the beginning, for which the caller must have taken a turn of {@link ArrivalTurns}.
      *
-     * @param arriving all accounts that are being written, to refuse a second attempt meanwhile
+     * @param arriving all accounts that are being written
      */
     public AccountWriter(Destination here, Set<AccountId> arriving) {
         this.here = here;
@@ -145,11 +148,9 @@ public final class AccountWriter implements Arrival {
         if (account != null || isComplete) {
             throw new MailException(MailError.INVALID, "One account at a time");
         }
-        if (!arriving.add(id)) {
-            throw new MailException(
-                    MailError.UNAVAILABLE, "An earlier attempt has not ended yet: try again");
-        }
+        arriving.add(id);
         terms = beginning.terms();
+        names = List.copyOf(beginning.names());
         try {
             if (here.check(beginning)
                     .filter(it -> !it.seq().equals(terms.replaces()))
@@ -352,7 +353,9 @@ public final class AccountWriter implements Arrival {
             return;
         }
         try {
-            removeAll(id);
+            if (!hasArrived(id)) {
+                removeAll(id);
+            }
         } catch (MailException failure) {
             logger.atWarn()
                     .addKeyValue("account", id)
@@ -361,6 +364,13 @@ public final class AccountWriter implements Arrival {
         } finally {
             leave();
         }
+    }
+
+    /** Another node may have taken over the task, and completed it. */
+    private boolean hasArrived(AccountId id) {
+        return names.stream()
+                .flatMap(it -> accounts.directory().find(it).stream())
+                .anyMatch(it -> it.account().equals(id));
     }
 
     private UUID newId() {

@@ -116,13 +116,19 @@ public final class ArrivalCheck implements Arrival {
 
     @Override
     public void discard() {
-        if (added.isEmpty() || here.owners().guard().keeps(begun().account())) {
-            return; // the account may have arrived meanwhile, with these very objects
+        if (added.isEmpty() || mayHaveArrived(begun().account())) {
+            return;
         }
         // What a failure leaves is deleted with the deleted account, or by its next checkpoints.
         added.stream()
                 .gather(Gatherers.windowFixed(MailboxLimits.IDS_PER_CALL))
                 .forEach(some -> here.store().snapshots().delete(begun().account(), some));
         added.clear();
+    }
+
+    /** Another node may have written the account meanwhile, with these very objects. */
+    private boolean mayHaveArrived(AccountId id) {
+        return here.owners().guard().keeps(id)
+                || here.store().accountLog().head(id).filter(it -> !it.isClosed()).isPresent();
     }
 }

@@ -1,0 +1,99 @@
+package io.culver.node.task;
+
+import static io.culver.testkit.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.site.Hook;
+import io.culver.node.transfer.move.ArrivalTurns;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Attempts to add one account that overlap. */
+@Tag("slow")
+class RepeatedArrivalTest extends ExpiredMailFixture {
+    @Test
+    void anAttemptWaitsForTheEarlierOne() throws Exception {
+        var turns = new ArrivalTurns(Duration.ofDays(1));
+        turns.take(ada);
+        var next = new FutureTask<>(() -> turns.take(ada), true);
+        Thread thread = Thread.startVirtualThread(next);
+        eventually(() -> thread.getState() == Thread.State.TIMED_WAITING);
+        turns.take(new AccountId(UUID.randomUUID()));
+
+        turns.end(ada);
+
+        assertTrue(next.get());
+    }
+
+    @Test
+    void butNotForEver() {
+        var turns = new ArrivalTurns(Duration.ofMillis(1));
+        turns.take(ada);
+        refuses(MailError.UNAVAILABLE, () -> turns.take(ada));
+    }
+
+    @Test
+    void aCheckThatAnotherNodeOvertakesDeletesNothing() throws IOException {
+        Store shared = MemoryStore.open();
+        TaskNode quick = nodeOn(shared);
+        assertEquals(0, unpack(quick, OPERATOR, pack(OPERATOR), false));
+        quick.accounts().deletion().delete(NAME);
+        var _ = add("later", 10);
+        var _ = home.service.mail().lives().begin(ada, Optional.empty()); // writes a checkpoint
+        byte[] pack = pack(OPERATOR);
+        var isDue = new AtomicBoolean(true);
+        Hook overtaking =
+                (name, _, call) -> {
+                    if (name.equals("SnapshotStore.put") && isDue.getAndSet(false)) {
+                        assertEquals(1, unpack(quick, OPERATOR, pack, true));
+                    }
+                    return call.get();
+                };
+        TaskNode slow = nodeOn(Hook.before(shared, () -> overtaking));
+
+        refuses(MailError.ALREADY_EXISTS, () -> unpack(slow, OPERATOR, pack, true));
+
+        assertEquals(List.of(), owners(quick).verify(ada).differences());
+    }
+
+    @Test
+    void norDoesAnAttemptThatFailsAfterAnotherHasSucceeded() throws IOException {
+        Store shared = MemoryStore.open();
+        TaskNode quick = nodeOn(shared);
+        EmailId email = add("present", 10);
+        byte[] pack = pack(OPERATOR);
+        Hook overtaking =
+                (name, _, call) -> {
+                    if (name.equals("MessageStore.put")) {
+                        assertEquals(1, unpack(quick, OPERATOR, pack, false));
+                        throw new MailException(MailError.LIMIT, "no room");
+                    }
+                    return call.get();
+                };
+        TaskNode slow = nodeOn(Hook.before(shared, () -> overtaking));
+
+        refuses(MailError.LIMIT, () -> unpack(slow, OPERATOR, pack, false));
+
+        assertTrue(has(quick, email));
+        assertEquals(List.of(), owners(quick).verify(ada).differences());
+    }
+
+    private TaskNode nodeOn(Store shared) throws IOException {
+        nodes.add(new TaskNode(shared, clock, folder.resolve("other" + nodes.size())));
+        return nodes.getLast();
+    }
+}
