@@ -274,7 +274,7 @@ public final class Accounts {
         AccountId account = find(login);
         MailLifecycle.Shares shares = mail.shares(account);
         if (!keepsOld) {
-            new FormerNames(store.sharing()).add(names.entry(login).login());
+            NameDigests.former(store.sharing()).add(names.entry(login).login());
         }
         names.rename(login, next, keepsOld);
         shares.recordIn(store.sharing(), account, next);
@@ -284,7 +284,7 @@ public final class Accounts {
     /** As {@link AccountNames#removeAlias}, and records that the name was given up. */
     public void removeAlias(LoginName login, LoginName alias) {
         if (names.isOf(alias, find(login))) {
-            new FormerNames(store.sharing()).add(alias);
+            NameDigests.former(store.sharing()).add(alias);
         }
         names.removeAlias(login, alias);
     }
@@ -294,7 +294,7 @@ public final class Accounts {
      * did not record that.
      */
     public boolean wasGivenUp(List<LoginName> forms) {
-        return new FormerNames(store.sharing()).containsAny(forms);
+        return NameDigests.former(store.sharing()).containsAny(forms);
     }
 
     /**

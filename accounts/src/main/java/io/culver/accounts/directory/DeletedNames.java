@@ -3,8 +3,6 @@ package io.culver.accounts.directory;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
-import io.culver.accounts.store.SharingRecords;
-import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,24 +13,17 @@ import java.util.List;
  * digest is kept for ever: the record of a deletion ends with the account's retention.
  */
 final class DeletedNames {
-    private static final SharingRecords.Owner MARK =
-            new SharingRecords.Owner(SharingRecords.NOBODY, new LoginName("deleted"));
-
-    private final SharingRecords records;
+    private final NameDigests digests;
     private final AccountDirectory directory;
 
     DeletedNames(AccountStore store) {
-        records = store.sharing();
+        digests = NameDigests.deleted(store.sharing());
         directory = store.directory();
-    }
-
-    private static AccountId id(LoginName name) {
-        return SharingRecords.derived("deleted", name.value());
     }
 
     /** Records all names of an account. To be called before it is deleted. */
     void add(DirectoryEntry entry) {
-        entry.names().forEach(name -> records.put(id(name), MARK));
+        entry.names().forEach(digests::add);
     }
 
     /** Whether this version has deleted an account with this name, as it is written. */
@@ -42,7 +33,7 @@ final class DeletedNames {
 
     /** The same for any of these names, by one read. */
     boolean isRecorded(List<LoginName> names) {
-        return !records.owners(names.stream().map(DeletedNames::id).toList(), 1).isEmpty();
+        return digests.containsAny(names);
     }
 
     /**
