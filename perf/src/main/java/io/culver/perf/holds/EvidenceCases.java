@@ -18,6 +18,7 @@ import io.culver.node.hold.evidence.Query;
 import io.culver.node.hold.evidence.SearchHold;
 import io.culver.node.hold.store.MatterAction;
 import io.culver.node.task.AwaitTask;
+import io.culver.node.task.ShowTask;
 import io.culver.node.task.Task;
 import io.culver.node.task.TaskState;
 import io.culver.perf.server.CulverBuild;
@@ -43,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Search and export with four eyes, on one server with the embedded store. */
 public final class EvidenceCases implements Closeable {
@@ -129,7 +131,9 @@ public final class EvidenceCases implements Closeable {
         long task = startApproved(site, ExportHold.of(HeldMail.MATTER, Query.ALL));
         for (int attempt = 1; attempt <= KILLS; attempt++) {
             awaitAttempt(site, attempt);
-            Thread.sleep(Duration.ofMillis(messages / 20)); // too short for a whole export
+            if (messages > SMALL) { // a small export can end before it first saves its progress
+                awaitProgress(site, task);
+            }
             site.server.kill();
             site.server.start();
         }
@@ -180,8 +184,29 @@ public final class EvidenceCases implements Closeable {
     }
 
     private static void awaitAttempt(Site site, int number) throws InterruptedException {
+        awaitThat("attempt " + number, () -> attempts(site) >= number);
+    }
+
+    private static void awaitProgress(Site site, long task) throws InterruptedException {
+        List<Long> stale = List.of(0L, examined(site, task));
+        awaitThat("progress", () -> !stale.contains(examined(site, task)));
+    }
+
+    private static long examined(Site site, long task) {
+        return site.server
+                .run(new ShowTask(task))
+                .resultAs(Findings.class)
+                .map(Findings::examined)
+                .orElse(0L);
+    }
+
+    private static void awaitThat(String event, BooleanSupplier hasHappened)
+            throws InterruptedException {
         Instant end = Instant.now().plus(PATIENCE);
-        while (attempts(site) < number && Instant.now().isBefore(end)) {
+        while (!hasHappened.getAsBoolean()) {
+            if (Instant.now().isAfter(end)) {
+                throw new IllegalStateException("the export shows no " + event);
+            }
             Thread.sleep(Duration.ofMillis(20));
         }
     }
