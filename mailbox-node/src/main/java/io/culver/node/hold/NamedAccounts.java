@@ -10,11 +10,13 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.hold.NameChoice.Candidate;
+import io.culver.node.hold.store.Hold;
 import io.culver.node.hold.store.HoldStore;
 import io.culver.node.hold.store.MatterName;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -52,7 +54,7 @@ record NamedAccounts(
         String unknown =
                 "no account" + matter.domain().map(it -> " of " + it).orElse("") + " has the name";
         Function<LoginName, List<Candidate>> known =
-                name -> candidates(name, Optional.ofNullable(living.get(name)), deleted);
+                name -> candidates(matter, name, Optional.ofNullable(living.get(name)), deleted);
         names.forEach(it -> requireNoFormerHolder(it, known.apply(it), ids));
         return NameChoice.choose(names, ids, known, unknown);
     }
@@ -71,7 +73,10 @@ record NamedAccounts(
     }
 
     private List<Candidate> candidates(
-            LoginName name, Optional<DirectoryEntry> living, List<Deletion> deleted) {
+            MatterName matter,
+            LoginName name,
+            Optional<DirectoryEntry> living,
+            List<Deletion> deleted) {
         Map<AccountId, Candidate> found = new LinkedHashMap<>();
         living.ifPresent(
                 it -> found.put(it.account(), new Candidate(it.account(), it.login(), "in use")));
@@ -82,12 +87,22 @@ record NamedAccounts(
                 String remark =
                         accounts.deletion().isRestorable(it)
                                 ? "deleted " + it.time().truncatedTo(ChronoUnit.SECONDS)
-                                : "deleted for good";
+                                : "deleted for good" + keptBy(matter, entry.account());
                 found.putIfAbsent(
                         entry.account(), new Candidate(entry.account(), entry.login(), remark));
             }
         }
         return List.copyOf(found.values());
+    }
+
+    /** An erased account has no time of deletion, so its first hold tells it from others. */
+    private String keptBy(MatterName matter, AccountId account) {
+        return matters.holdsKnownIn(matter, account).stream()
+                .min(Comparator.comparing(Hold::placed))
+                .map(it ->
+                        ", held by %s since %s"
+                                .formatted(it.name(), it.placed().truncatedTo(ChronoUnit.SECONDS)))
+                .orElse("");
     }
 
     private boolean isIn(MatterName matter, DirectoryEntry entry) {

@@ -65,7 +65,7 @@ public record VisibleMatters(HoldStore store, AccountDirectory directory, Accoun
 
     /** The holds of an account that a matter's officers may know of. */
     List<Hold> holdsKnownIn(MatterName matter, AccountId account) {
-        return store.holdsOf(account).stream()
+        return store.soundHoldsOf(account).stream()
                 .filter(it -> matter.domain().isEmpty() || domainOf(it).equals(matter.domain()))
                 .toList();
     }

@@ -118,6 +118,17 @@ class AddHoldTest extends MatterRig {
     }
 
     @Test
+    void erasedAccountsOfOneNameDifferByTheirFirstHolds() {
+        hold("first", ADA);
+        run(new DeleteAccount(ADA, true));
+        add(ADA);
+        refuses(
+                INVALID,
+                ada + " (deleted for good, held by first since 2",
+                () -> hold("second", ADA));
+    }
+
+    @Test
     void noticesAnErasureJustBeforeItsWrite() {
         hook =
                 (name, arguments, call) -> {
