@@ -4,6 +4,7 @@
 @import io.culver.node.hold.ApproveRequest
 @import io.culver.node.hold.OpenRequest
 @import io.culver.node.hold.ShowHold
+@import io.culver.node.hold.WithdrawRequest
 @import io.culver.node.hold.store.HoldRequest
 @param Visit v
 @param ShowHold.Shown shown
@@ -11,6 +12,7 @@
 
 !{var t = v.words();}
 !{var isOwn = v.caller().get().name().filter(it -> it.value().equals(request.asker())).isPresent();}
+!{var hasApproved = request.approver().isPresent() && request.approver().equals(v.caller().get().name().map(it -> it.value()));}
 !{var isWaiting = request.state() == HoldRequest.State.WAITING;}
 <li class="list-group-item entry">
     <div>
@@ -35,5 +37,9 @@
     @if(v.administers(ApproveRequest.class) && isOwn != isWaiting)
         !{var action = Link.to(isOwn ? "/holds/run" : "/holds/approve", "matter", shown.matter(), "request", request.request());}
         @template.part.button(v, action, isOwn ? "holds.run" : "holds.approve", String.valueOf(request.request()), "primary")
+    @endif
+    @if(v.administers(WithdrawRequest.class) && (isOwn || hasApproved) && request.state() != HoldRequest.State.BEGUN)
+        !{var action = Link.to("/holds/withdraw", "matter", shown.matter(), "request", request.request());}
+        @template.part.button(v, action, "holds.withdraw", String.valueOf(request.request()))
     @endif
 </li>

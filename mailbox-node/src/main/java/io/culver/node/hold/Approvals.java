@@ -77,28 +77,9 @@ public record Approvals(
                                 request.asker(),
                                 Optional.empty()));
         if (isFirst) {
-            replace(matter, request, request.in(State.BEGUN, now()));
+            replace(matter, request, Optional.of(request.in(State.BEGUN, now())));
         }
         return new Permit(matter, request.number(), accounts);
-    }
-
-    /**
-     * For each further call of work that this caller has begun and not finished. Records nothing.
-     * Fails with {@code CANNOT}.
-     */
-    public Permit resume(Call<?> on, MatterName name, Purpose purpose, Record arguments) {
-        Matter matter = matters.require(name, on.caller());
-        List<Custodian> accounts = readable(matter, on.caller());
-        HoldRequest wanted = wanted(on, purpose, arguments, accounts);
-        return open(matter).stream()
-                .filter(it -> it.isSameAs(wanted) && it.state() == State.BEGUN)
-                .findFirst()
-                .map(it -> new Permit(matter, it.number(), accounts))
-                .orElseThrow(() ->
-                        cannot(
-                                "the approval has ended, or the accounts of "
-                                        + name
-                                        + " have changed: repeat the command"));
     }
 
     /**
@@ -119,16 +100,7 @@ public record Approvals(
 
     /** Can be repeated. Fails with {@code PERMISSION_DENIED} for the person who has asked. */
     HoldRequest approve(Matter matter, long number, Caller caller) {
-        String unknown =
-                matter.name()
-                        + " has no open request "
-                        + number
-                        + ": each lasts a week, and is used once";
-        HoldRequest request =
-                open(matter).stream()
-                        .filter(it -> it.number() == number)
-                        .findAny()
-                        .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, unknown));
+        HoldRequest request = requireOpen(matter, number);
         Person second = callers.personOf(caller);
         if (!Collections.disjoint(second.marks(), request.askerMarks())) {
             throw new MailException(
@@ -153,8 +125,38 @@ public record Approvals(
         }
         HoldRequest approved = request.approvedBy(second.name(), second.id(), now());
         store.actions(matter).add(action(Kind.APPROVED, request, second.name(), Optional.empty()));
-        replace(matter, request, approved);
+        replace(matter, request, Optional.of(approved));
         return approved;
+    }
+
+    /** Other officers cannot withdraw it, or one of them could prevent each export. */
+    HoldRequest withdraw(Matter matter, long number, Caller caller) {
+        HoldRequest request = requireOpen(matter, number);
+        Person officer = callers.personOf(caller);
+        if (!request.askerId().equals(officer.id())
+                && !request.approverId().equals(Optional.of(officer.id()))) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "you have neither made nor approved request " + number);
+        }
+        if (request.state() == State.BEGUN) {
+            throw cannot("the work of request " + number + " has begun");
+        }
+        // First, as the record must not call a request withdrawn that can still be used.
+        replace(matter, request, Optional.empty());
+        store.actions(matter)
+                .add(action(Kind.WITHDRAWN, request, officer.name(), Optional.empty()));
+        return request;
+    }
+
+    private HoldRequest requireOpen(Matter matter, long number) {
+        String unknown =
+                "%s has no open request %s: each lasts a week unless it is withdrawn, and is used once"
+                        .formatted(matter.name(), number);
+        return open(matter).stream()
+                .filter(it -> it.number() == number)
+                .findAny()
+                .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, unknown));
     }
 
     /** Those that can still be approved, used or resumed, oldest first. */
@@ -288,13 +290,13 @@ public record Approvals(
         return request;
     }
 
-    private void replace(Matter matter, HoldRequest before, HoldRequest after) {
+    private void replace(Matter matter, HoldRequest before, Optional<HoldRequest> after) {
         UnaryOperator<Optional<HoldRequest>> ifUnchanged =
                 row -> {
                     if (!row.equals(Optional.of(before))) {
                         throw overtaken();
                     }
-                    return Optional.of(after);
+                    return after;
                 };
         var _ = store.requests(matter).update(before.key(), ifUnchanged);
     }

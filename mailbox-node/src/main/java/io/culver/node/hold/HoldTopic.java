@@ -38,7 +38,8 @@ public final class HoldTopic implements Topic {
                             ListHolds.class,
                             ShowHold.class,
                             ReleaseHold.class,
-                            ApproveRequest.class),
+                            ApproveRequest.class,
+                            WithdrawRequest.class),
                     Map.of("hold", "Keeps accounts for a court or an authority, in secret."));
 
     private final HoldStore store;

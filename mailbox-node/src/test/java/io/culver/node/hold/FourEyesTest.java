@@ -194,4 +194,25 @@ public class FourEyesTest extends MatterRig {
         var _ = officer("carl");
         assertTrue(waits(this::search) > request);
     }
+
+    @Test
+    void eitherOfItsOfficersWithdrawsARequest() {
+        long waiting = waits(this::search);
+        refuses(PERMISSION_DENIED, "neither", () -> run(new WithdrawRequest(ORDER, waiting)));
+        run(first, new WithdrawRequest(ORDER, waiting));
+        refuses(NO_SUCH_ACCOUNT, "withdrawn", () -> run(new ApproveRequest(ORDER, waiting)));
+
+        long approved = waits(this::search);
+        approve();
+        run(new WithdrawRequest(ORDER, approved));
+        assertEquals(Kind.WITHDRAWN, shown().actions().getLast().kind());
+        assertTrue(waits(this::search) > approved);
+    }
+
+    @Test
+    void workThatHasBegunIsNotWithdrawn() {
+        approve();
+        var withdrawal = new WithdrawRequest(ORDER, search().request());
+        refuses(CANNOT, "has begun", () -> run(withdrawal));
+    }
 }

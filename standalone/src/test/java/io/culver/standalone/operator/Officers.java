@@ -74,11 +74,13 @@ final class Officers {
         return true;
     }
 
-    /** The first approval lapses before it is used. */
+    /** The first approval is withdrawn, and the second lapses before it is used. */
     boolean releaseLate(String matter) {
         if (isReleased(matter)) {
             return false;
         }
+        Map<String, Object> first = approve("hold release", Map.of("matter", matter));
+        assertTrue(Twin.isDone(call(SECOND, "hold withdraw", first)));
         approve("hold release", Map.of("matter", matter));
         world.pass(Duration.ofDays(7));
         release(matter);
@@ -210,8 +212,11 @@ final class Officers {
         return answer;
     }
 
-    /** Before the second officer approves, the first tries all that one person can. */
-    private void approve(String command, Map<String, Object> arguments) {
+    /**
+     * Before the second officer approves, the first tries all that one person can. Returns the
+     * arguments that name the request.
+     */
+    private Map<String, Object> approve(String command, Map<String, Object> arguments) {
         Map<String, Object> request =
                 Map.of(
                         "matter",
@@ -227,6 +232,7 @@ final class Officers {
         var _ = requireWaiting(FIRST, command, arguments);
         assertTrue(Twin.isDone(call(SECOND, "hold approve", request)));
         var _ = requireWaiting(SECOND, command, arguments);
+        return request;
     }
 
     /** Returns the number of the request. */

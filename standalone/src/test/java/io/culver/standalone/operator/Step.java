@@ -61,7 +61,7 @@ enum Step {
     FOLLOW(0, "account open"),
     ROTATE_KEY(0),
     HOLD(0, "hold add"),
-    RELEASE(0, "hold release", "hold approve"),
+    RELEASE(0, "hold release", "hold approve", "hold withdraw"),
     SEARCH(0, "hold search"),
     EXPORT(0, "hold export");
 

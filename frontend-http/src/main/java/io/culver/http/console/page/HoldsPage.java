@@ -19,6 +19,7 @@ import io.culver.node.hold.ListHolds;
 import io.culver.node.hold.OpenRequest;
 import io.culver.node.hold.ReleaseHold;
 import io.culver.node.hold.ShowHold;
+import io.culver.node.hold.WithdrawRequest;
 import io.culver.node.hold.evidence.ExportHold;
 import io.culver.node.hold.evidence.Query;
 import io.culver.node.hold.evidence.SearchHold;
@@ -49,6 +50,7 @@ public final class HoldsPage {
                             "/holds/export",
                             it -> ask(it, ExportHold.of(matter(it), query(it.form())))),
                     change("/holds/approve", HoldsPage::approve),
+                    change("/holds/withdraw", HoldsPage::withdraw),
                     change("/holds/run", HoldsPage::runApproved));
 
     private HoldsPage() {}
@@ -106,6 +108,11 @@ public final class HoldsPage {
     private static Response approve(Visit visit) {
         var _ = run(visit, new ApproveRequest(matter(visit), request(visit)));
         return done(matter(visit), "hold-approved");
+    }
+
+    private static Response withdraw(Visit visit) {
+        var _ = run(visit, new WithdrawRequest(matter(visit), request(visit)));
+        return done(matter(visit), "hold-withdrawn");
     }
 
     /** Takes the arguments from the request, as the approval holds for exactly those. */

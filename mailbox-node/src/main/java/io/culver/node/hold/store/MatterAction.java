@@ -32,6 +32,7 @@ public record MatterAction(
         FORKED,
         REQUESTED,
         APPROVED,
+        WITHDRAWN,
         SEARCHED,
         EXPORTED,
         RESUMED,
