@@ -8,6 +8,7 @@ import io.culver.model.MailException;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.PastLogins;
 import io.culver.node.hold.Custodian;
+import io.culver.node.hold.store.Hold;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,9 @@ record AccountScan(
         Findings before = dossier.tally().progress();
         Optional<Head> head = sources.store().accountLog().head(custodian.id());
         head.ifPresentOrElse(this::addLog, () -> addGap(Gap.Reason.LOG_MISSING));
+        if (custodian.hold().filter(Hold::late).isPresent()) {
+            addGap(Gap.Reason.LATE);
+        }
         if (order.isForked(custodian)) {
             addGap(Gap.Reason.FORKED);
         }

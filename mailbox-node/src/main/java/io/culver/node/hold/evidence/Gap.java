@@ -21,6 +21,7 @@ public record Gap(LoginName custodian, Optional<EmailId> email, Reason reason) {
                 "the account's log is damaged: history, folders, dates and messages may be missing"),
         LOG_MISSING("the store lacks this account"),
         LOGINS_DAMAGED("the history of logins is damaged"),
+        LATE("the account's erasure may have begun before the hold"),
         FORKED("a forced promotion may have left mail or history at the former primary"),
         MOVED("the account was moved to another installation, which has its later mail");
 

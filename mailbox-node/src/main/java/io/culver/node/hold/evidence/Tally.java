@@ -50,7 +50,8 @@ final class Tally {
 
     void add(Gap gap) {
         switch (gap.reason()) {
-            case DAMAGED, MISSING, LOG_DAMAGED, LOG_MISSING, LOGINS_DAMAGED, FORKED -> unreadable++;
+            case DAMAGED, MISSING, LOG_DAMAGED, LOG_MISSING, LOGINS_DAMAGED, LATE, FORKED ->
+                    unreadable++;
             case DOCUMENTS, TOO_LONG -> unsearched++;
             case SWEPT -> swept++;
             case MOVED -> {}

@@ -32,6 +32,7 @@ import io.culver.model.Origin;
 import io.culver.node.api.Caller;
 import io.culver.node.api.Right;
 import io.culver.node.file.DeleteOwnFiles;
+import io.culver.node.hold.Custodian;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -295,6 +296,20 @@ class ExportedPastTest extends OneCustodian {
         assertEquals(
                 List.of("login password Phone", "administrator zed@zebra.example"),
                 open(export()).rows("index.csv", "deleted_by"));
+    }
+
+    @Test
+    void saysThatTheHoldCameTooLate() {
+        append(mail("left"));
+        ada =
+                new Custodian(
+                        ada.id(),
+                        ada.login(),
+                        ada.hold().map(it -> it.keeping(Instant.EPOCH, true)));
+        Findings found = export();
+        assertFalse(found.complete());
+        assertEquals(List.of("late"), open(found).rows("gaps.csv", "reason"));
+        assertEquals(List.of(mail("left")), open(found).texts(".eml"));
     }
 
     @Test
