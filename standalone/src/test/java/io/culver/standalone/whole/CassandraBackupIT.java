@@ -48,8 +48,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the part of docs/operating/backup.md for clusters word for word, and with bad input. Two
- * accounts have their mail in a bucket.
+ * Follows the part of docs/operating/backup.md for clusters word for word, and with bad input.
+ * Three accounts have their mail in a bucket, and one of them is erased under legal hold.
  */
 @Proof(group = ProofGroup.BACKUPS, minutes = 11)
 class CassandraBackupIT {
@@ -82,9 +82,11 @@ class CassandraBackupIT {
             programs().reach(old);
             Culver culver = new Culver("culver.yml", old.getFirst());
             try (CulverProcess _ = culver.start()) {
-                culver.fill();
+                culver.fill(LOGINS);
                 mail = culver.mail();
-                run("./culver objects move ada bob");
+                culver.fill(List.of("gus"));
+                run("./culver objects move ada bob gus");
+                run("./culver hold add order-17 gus && ./culver account delete gus --now");
                 takeBackups(old);
                 restoreOneAccount(culver, mail);
             }
@@ -145,7 +147,7 @@ class CassandraBackupIT {
     private String takeTwoSharedBackups(Culver culver) throws IOException, InterruptedException {
         String take = documented("--shared");
         String copied = "have copied (\\d+) of";
-        culver.fill();
+        culver.fill(LOGINS);
         culver.appendRandom(100);
         launcher(
                 folder.resolve("watched"),
@@ -178,11 +180,7 @@ class CassandraBackupIT {
                 received);
         assertTrue(second < first / 10 && received < first / 50);
         assertFalse(Files.exists(Path.of(find("deleted (/\\S+)", said))));
-        try (Store store =
-                CassandraStore.open(
-                        Stores.cassandra(ConfigFile.read(culver.config)).orElseThrow(),
-                        OpenTelemetry.noop(),
-                        new SimpleMeterRegistry())) {
+        try (Store store = culver.openStore()) {
             assertEquals(
                     Instant.parse(find("before (\\S+)", said)).getEpochSecond(),
                     LastBackup.of(store.accounts().registry())
@@ -282,6 +280,9 @@ class CassandraBackupIT {
         assertTrue(graceDays(node, "credential") > 10_000);
         String said = run(restore);
         assertEquals(10, graceDays(node, "credential"));
+        try (Store store = culver.openStore()) {
+            assertTrue(store.positions().hasHolds(), "versions that would sweep are kept out");
+        }
         assertTrue(said.contains(": " + LOGINS.size() + "\n"), said);
         refuses(
                 "old mail of this store is in a bucket",
@@ -296,6 +297,8 @@ class CassandraBackupIT {
             refuses("run 'culver objects adopt'", "./culver objects move");
             run("./culver objects adopt; ./culver objects move");
             assertEquals(restored, culver.mail());
+            said = run("./culver hold export order-17 --output order-17.zip");
+            assertTrue(said.contains("3 of 3 messages found"), said);
             run(documented("account resync"));
             culver.append("ada", "INBOX", 10);
         }
@@ -380,6 +383,7 @@ class CassandraBackupIT {
                             culver:
                               store: cassandra
                               warm-up: false
+                              holds.four-eyes: false
                               data: %s
                               imap: {port: %d, insecure-plaintext-login: true}
                               cassandra: {contact-points: "%s:%d", replication-factor: 1}
@@ -397,19 +401,26 @@ class CassandraBackupIT {
                             bucket.endpoint()));
         }
 
+        Store openStore() throws IOException {
+            return CassandraStore.open(
+                    Stores.cassandra(ConfigFile.read(config)).orElseThrow(),
+                    OpenTelemetry.noop(),
+                    new SimpleMeterRegistry());
+        }
+
         CulverProcess start() throws IOException, InterruptedException {
             return CulverProcess.start("serve", "--config=" + config);
         }
 
-        void fill() {
+        void fill(List<String> logins) {
             try (var administration = AdministrationClient.open(data)) {
-                for (String login : LOGINS) {
+                for (String login : logins) {
                     var _ =
                             administration.addAccount(
                                     new LoginName(login), Secret.of(CulverProcess.PASSWORD));
                 }
             }
-            for (String login : LOGINS) {
+            for (String login : logins) {
                 append(login, "INBOX", 10);
                 append(login, "INBOX", 300_000);
                 append(login, "Archive", 20_000);
