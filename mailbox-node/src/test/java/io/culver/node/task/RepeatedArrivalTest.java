@@ -2,6 +2,7 @@ package io.culver.node.task;
 
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.store.Store;
@@ -12,7 +13,10 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.site.Hook;
 import io.culver.node.transfer.move.ArrivalTurns;
+import io.culver.transfer.grpc.PackedAccount;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Attempts to add one account that overlap. */
+/** Attempts to pack or add one account that overlap. */
 @Tag("slow")
 class RepeatedArrivalTest extends ExpiredMailFixture {
     @Test
@@ -95,5 +99,21 @@ class RepeatedArrivalTest extends ExpiredMailFixture {
     private TaskNode nodeOn(Store shared) throws IOException {
         nodes.add(new TaskNode(shared, clock, folder.resolve("other" + nodes.size())));
         return nodes.getLast();
+    }
+
+    @Test
+    void twoPacksDoNotMixInOneFile() throws IOException {
+        Path file = folder.resolve("ada.culver");
+        Files.writeString(folder.resolve("ada.culver.part"), "left by a kill");
+        PackedAccount.writeFile(
+                file,
+                out -> {
+                    out.write('a');
+                    assertThrows(
+                            MailException.class,
+                            () -> PackedAccount.writeFile(file, it -> it.write('x')));
+                    out.write('b');
+                });
+        assertEquals("ab", Files.readString(file));
     }
 }

@@ -26,8 +26,9 @@ public final class EmbeddedBackup implements StoreBackup {
         this.database = database;
     }
 
+    /** One at a time, as two with one name would write the same part. */
     @Override
-    public void writeTo(Path directory) {
+    public synchronized void writeTo(Path directory) {
         if (Files.exists(directory)) {
             throw new MailException(MailError.ALREADY_EXISTS, directory + " exists already");
         }

@@ -21,9 +21,11 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -56,13 +58,33 @@ public final class PackedAccount {
     public static void writeFile(Path file, Content content) throws IOException {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         try (FileChannel channel = PrivateFiles.open(part)) {
-            channel.truncate(0);
-            content.writeTo(Channels.newOutputStream(channel));
-        } catch (IOException | RuntimeException e) {
-            Files.deleteIfExists(part);
-            throw e;
+            // The part is gone if its writer has ended since it was opened here.
+            if (!lock(channel) || Files.notExists(part)) {
+                throw new MailException(MailError.CANNOT, "another command is writing " + file);
+            }
+            try {
+                channel.truncate(0);
+                content.writeTo(Channels.newOutputStream(channel));
+                // Syncing by another channel would release the lock before the renaming.
+                channel.force(true);
+                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+            } catch (IOException | RuntimeException e) {
+                Files.deleteIfExists(part);
+                throw e;
+            }
         }
-        DurableFiles.rename(part, file);
+        DurableFiles.syncName(file);
+    }
+
+    /** Returns false if somebody else has the lock. */
+    private static boolean lock(FileChannel channel) {
+        try {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException _) {
+            return false;
+        } catch (IOException _) {
+            return true; // some network file systems have no locks
+        }
     }
 
     /**
