@@ -75,7 +75,7 @@ public record AdoptStore() implements Operation<ClusterTopic, AdoptStore.Adopted
         }
         if (result.sweepsFrom().isPresent()) {
             out.line(
-                    "nothing is swept until %s: by then, place again each legal hold that 'culver hold list' lacks",
+                    "nothing is swept until %s: by then, place again each legal hold that 'culver hold list' lacks, or whose release you had cancelled",
                     result.sweepsFrom().get().truncatedTo(ChronoUnit.SECONDS));
         }
     }
