@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -35,6 +36,8 @@ import java.util.stream.Stream;
  * Four eyes. The first call of a command stores a request, and is refused. A second officer
  * approves the request, and the first repeats the command.
  *
+ * @param era changes when the store may have lost changes, such as the use or withdrawal of a
+ *     request
  * @param needsSecond if not, each request is approved as it is made
  */
 public record Approvals(
@@ -42,6 +45,7 @@ public record Approvals(
         VisibleMatters matters,
         Callers callers,
         Access access,
+        Supplier<String> era,
         boolean needsSecond) {
     /** As {@link #begin}, but leaves the approval unused. For the check before a task is queued. */
     public void check(Call<?> on, MatterName name, Purpose purpose, Record arguments) {
@@ -187,6 +191,7 @@ public record Approvals(
         Instant now = now();
         return now.isAfter(request.changed().minus(HoldLimits.SKEW))
                 && now.isBefore(request.changed().plus(HoldLimits.VALIDITY))
+                && request.era().equals(era.get())
                 && !hasLostApprover(request);
     }
 
@@ -231,6 +236,7 @@ public record Approvals(
                 asker.name(),
                 asker.id(),
                 asker.marks(),
+                era.get(),
                 Optional.empty(),
                 Optional.empty(),
                 needsSecond ? State.WAITING : State.APPROVED,

@@ -92,7 +92,8 @@ public final class HoldTopic implements Topic {
                         states,
                         core.mail().owners().retention(),
                         core.node().random());
-        approvals = new Approvals(store, matters, access.callers(), access.access(), fourEyes);
+        Supplier<String> era = () -> neighbours.sites().term() + " " + core.copy().era();
+        approvals = new Approvals(store, matters, access.callers(), access.access(), era, fourEyes);
         releases = new Releases(store, neighbours.files());
         check = new DailyCheck(store, states, core.mail().owners());
         peers = core.node().peers();

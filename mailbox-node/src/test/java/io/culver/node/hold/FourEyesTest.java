@@ -166,6 +166,7 @@ public class FourEyesTest extends MatterRig {
                         approvals.matters(),
                         approvals.callers(),
                         approvals.access(),
+                        approvals.era(),
                         false);
         assertEquals(
                 ada,
@@ -214,5 +215,15 @@ public class FourEyesTest extends MatterRig {
         approve();
         var withdrawal = new WithdrawRequest(ORDER, search().request());
         refuses(CANNOT, "has begun", () -> run(withdrawal));
+    }
+
+    @Test
+    void aRestoreEndsApprovals() {
+        approve();
+        node.core().copy().mark();
+        waits(this::search);
+        node.core().copy().declareOriginal();
+        approve();
+        assertEquals(ada, search().accounts().getFirst().id());
     }
 }

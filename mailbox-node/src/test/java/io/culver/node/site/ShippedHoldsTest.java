@@ -19,6 +19,9 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.Release;
 import io.culver.node.api.Caller;
+import io.culver.node.hold.ReleaseHold;
+import io.culver.node.hold.ShowHold;
+import io.culver.node.hold.store.MatterName;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.standby.SiteErasure;
@@ -113,6 +116,18 @@ class ShippedHoldsTest {
                         .node
                         .primary()
                         .compare(List.of(standby().node.records().summary(RecordKey.of(ADA)))));
+    }
+
+    @Test
+    void aForcedPromotionEndsRequestsThatMayHaveBeenWithdrawn() {
+        joinAndHold();
+        assertRefused("waits", () -> pair.primary.run(ReleaseHold.of("ada"), Caller.OPERATOR));
+        var show = new ShowHold(new MatterName("ada"));
+        pair.switchOver();
+        pair.settle();
+        assertEquals(1, pair.primary.run(show, Caller.OPERATOR).requests().size());
+        pair.force();
+        assertEquals(List.of(), pair.primary.run(show, Caller.OPERATOR).requests());
     }
 
     @Test

@@ -94,6 +94,14 @@ public final class StoreCopy {
         }
     }
 
+    /** A text that changes with each restore, adoption and recovery with loss. */
+    public String era() {
+        return registry.find(SECTION, NAME)
+                .map(it -> "copy " + time(it))
+                .or(() -> pause.lastEnd().map(Instant::toString))
+                .orElse("first");
+    }
+
     private void unmark() {
         registry.find(SECTION, NAME).ifPresent(registry::delete);
         known = null;

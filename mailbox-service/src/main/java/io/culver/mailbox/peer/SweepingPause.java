@@ -46,6 +46,11 @@ final class SweepingPause {
         forget();
     }
 
+    /** The end of the latest pause, also if it is over. */
+    Optional<Instant> lastEnd() {
+        return registry.find(SECTION, NAME).map(StoreCopy::time);
+    }
+
     /** Makes the next call read the store. */
     void forget() {
         known = null;
@@ -58,7 +63,7 @@ final class SweepingPause {
         if (last == null
                 || Duration.between(last.time(), now).abs().compareTo(StoreCopy.BETWEEN_READS)
                         >= 0) {
-            last = new Known(registry.find(SECTION, NAME).map(StoreCopy::time), now);
+            last = new Known(lastEnd(), now);
             known = last;
         }
         return last.end().filter(now::isBefore);

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param asker the officer's name
  * @param askerId tells them from a later officer of this name
  * @param askerMarks all by which they could be recognized under another token
+ * @param era in which it was made
  * @param changed when it got its state
  */
 public record HoldRequest(
@@ -22,6 +23,7 @@ public record HoldRequest(
         String asker,
         String askerId,
         List<String> askerMarks,
+        String era,
         Optional<String> approver,
         Optional<String> approverId,
         State state,
@@ -48,6 +50,7 @@ public record HoldRequest(
                 asker,
                 askerId,
                 askerMarks,
+                era,
                 Optional.of(officer),
                 Optional.of(officerId),
                 State.APPROVED,
@@ -63,6 +66,7 @@ public record HoldRequest(
                 asker,
                 askerId,
                 askerMarks,
+                era,
                 approver,
                 approverId,
                 next,
@@ -78,6 +82,7 @@ public record HoldRequest(
                 asker,
                 askerId,
                 askerMarks,
+                era,
                 approver,
                 approverId,
                 state,

@@ -4,7 +4,7 @@ import io.culver.model.AccountId;
 import java.util.List;
 import java.util.Optional;
 
-/** What placing a legal hold needs of the standby. */
+/** What legal holds need of the standby. */
 public interface HoldSites {
     /** Without a standby. */
     HoldSites NONE = new HoldSites() {};
@@ -23,5 +23,10 @@ public interface HoldSites {
      */
     default Optional<String> awaitShipped(List<AccountId> accounts) {
         return Optional.empty();
+    }
+
+    /** Counts forced promotions. */
+    default int term() {
+        return 0;
     }
 }

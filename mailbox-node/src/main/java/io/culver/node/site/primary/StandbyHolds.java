@@ -36,6 +36,11 @@ public record StandbyHolds(SiteStore here, Clock clock, Pause pause) implements 
     }
 
     @Override
+    public int term() {
+        return here.site().current().term();
+    }
+
+    @Override
     public Optional<String> awaitShipped(List<AccountId> accounts) {
         if (here.site().current().standby().isEmpty()) {
             return Optional.empty();
