@@ -7,8 +7,6 @@ import io.opentelemetry.sdk.trace.ReadWriteSpan;
 import io.opentelemetry.sdk.trace.ReadableSpan;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.SpanProcessor;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.function.Executable;
@@ -25,25 +23,20 @@ final class Statements implements SpanProcessor {
 
     /**
      * Returns the statements that were sent during the call, such as {@code INSERT keyspace.table},
-     * sorted. A node reads its receivers and its domains every five seconds, whatever it serves: as
-     * many reads of the registry are left out.
+     * sorted. The node's rounds read the registry whatever it serves, and those reads are left out.
      */
     List<String> of(Executable call) throws Throwable {
         names.clear();
-        long start = System.nanoTime();
         call.execute();
-        List<String> sent = new ArrayList<>(names);
-        long periods = 1 + Duration.ofNanos(System.nanoTime() - start).toSeconds() / 5;
-        names.stream()
-                .filter(it -> it.matches("SELECT \\w+\\.registry"))
-                .limit(2 * periods)
-                .forEach(sent::remove);
-        return sent.stream().sorted().toList();
+        return names.stream().sorted().toList();
     }
 
     @Override
     public void onStart(Context parent, ReadWriteSpan span) {
-        names.add(span.getName());
+        boolean isOfRound = Thread.currentThread().getName().startsWith("round-");
+        if (!(isOfRound && span.getName().matches("SELECT \\w+\\.registry"))) {
+            names.add(span.getName());
+        }
     }
 
     @Override
