@@ -187,13 +187,14 @@ class HoldExportTest {
     void aFailedDownloadNeedsNoNewApproval(@TempDir Path folder) throws IOException {
         hold("cy");
         Path zip = folder.resolve("all.zip");
-        Files.createDirectory(folder.resolve("all.zip.part")); // so that it cannot be written
+        Path obstacle = Files.createDirectory(folder.resolve("all.zip.part"));
         String export = "hold export cy --text dawn --output " + zip;
         assertEquals(1, run(export));
         approve("cy");
 
         assertEquals(1, run(export));
         assertFalse(Files.exists(zip));
+        Files.delete(obstacle);
 
         Task task =
                 api.run(new ListTasks(Optional.empty(), Optional.empty(), Optional.empty()))
