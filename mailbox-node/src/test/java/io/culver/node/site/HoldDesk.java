@@ -97,7 +97,12 @@ final class HoldDesk implements AutoCloseable {
         // The node's own topic would wait for the standby in real time.
         HoldSites standby =
                 mutant == HoldMutant.ADD_WITHOUT_WAITING
-                        ? new HoldSites() {}
+                        ? new HoldSites() {
+                            @Override
+                            public int term() {
+                                return site.here.site().current().term();
+                            }
+                        }
                         : new StandbyHolds(site.here, site.clock, site.node::pause);
         var neighbours =
                 new HoldTopic.Neighbours(
