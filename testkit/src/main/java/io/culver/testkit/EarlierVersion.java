@@ -40,8 +40,9 @@ public enum EarlierVersion {
     }
 
     /**
-     * Returns the checkout of the earlier version; {@code ./culver} there starts that version. The
-     * first call builds it, which takes minutes; the build is kept in {@code target/}.
+     * Returns a directory whose {@code culver} starts the earlier version, and which has its {@code
+     * transcripts}. The first call on a machine builds it, which takes minutes; the build is kept
+     * in the user's cache.
      *
      * @throws IOException if it cannot be built, for instance because the history is missing
      */

@@ -90,7 +90,10 @@ class VersionsIT {
     private Stream<DynamicTest> earlierFrontEndAndSearchNode()
             throws IOException, InterruptedException {
         return sessions(
-                "earlier_front_end", CulverProcess::start, this::startEarlier, version.checkout());
+                "earlier_front_end",
+                CulverProcess::start,
+                this::startEarlier,
+                version.checkout().resolve("transcripts"));
     }
 
     @TestFactory
@@ -107,7 +110,10 @@ class VersionsIT {
 
     private Stream<DynamicTest> earlierMailboxNode() throws IOException, InterruptedException {
         return sessions(
-                "earlier_mailbox_node", this::startEarlier, CulverProcess::start, Path.of(".."));
+                "earlier_mailbox_node",
+                this::startEarlier,
+                CulverProcess::start,
+                Path.of("..").resolve(TRANSCRIPTS));
     }
 
     @Test
@@ -225,13 +231,13 @@ class VersionsIT {
         var _ = cluster.startFrontend(mailbox, imap);
         var host = new ProcessHost(Cluster.data(folder, "mailbox", mailbox, 0), imap);
         Path earlier = version.checkout();
-        return Transcripts.in(frontEnd.resolve(TRANSCRIPTS), host)
+        return Transcripts.in(frontEnd, host)
                 .filter(test -> isCommon(test.getDisplayName(), earlier));
     }
 
     /** Whether both versions behave as the transcript says. */
     private boolean isCommon(String transcript, Path earlier) {
         return (version.compareTo(EarlierVersion.THIRD) >= 0 || !CHANGED.contains(transcript))
-                && Files.exists(earlier.resolve(TRANSCRIPTS).resolve(transcript));
+                && Files.exists(earlier.resolve("transcripts").resolve(transcript));
     }
 }
