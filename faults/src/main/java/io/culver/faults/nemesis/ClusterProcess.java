@@ -1,8 +1,7 @@
 package io.culver.faults.nemesis;
 
-import io.culver.standalone.Culver;
+import io.culver.testkit.BriefJvm;
 import io.culver.testkit.ClassArchive;
-import io.culver.testkit.Compilers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -26,19 +25,10 @@ final class ClusterProcess implements AutoCloseable {
     private static final Duration STOP = Duration.ofMinutes(1);
     private static final Duration POLL = Duration.ofMillis(20);
 
-    /**
-     * The garbage collector that needs the least processor time on two cores. It stops all threads
-     * whenever the space for classes or compiled code grows, so both are large from the start; the
-     * JVM's default for servers does not have that problem.
-     */
-    private static final List<String> COLLECTOR =
-            List.of("-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-XX:ReservedCodeCacheSize=240m");
-
     private final String name;
     private final InetSocketAddress address;
     private final Path data;
     private final Optional<MemoryLimit> memoryLimit;
-    private final List<String> options;
     private final List<String> arguments;
     private final Path log;
     private final Thread endWithTheJvm = new Thread(this::end, "end-of-a-process");
@@ -51,7 +41,6 @@ final class ClusterProcess implements AutoCloseable {
      * @param address where other processes reach it
      * @param data the directory of its files
      * @param memoryLimit the control group that limits its memory
-     * @param options the options of the JVM
      * @param arguments the arguments of the program
      */
     ClusterProcess(
@@ -59,13 +48,11 @@ final class ClusterProcess implements AutoCloseable {
             InetSocketAddress address,
             Path data,
             Optional<MemoryLimit> memoryLimit,
-            List<String> options,
             List<String> arguments) {
         this.name = name;
         this.address = address;
         this.data = data;
         this.memoryLimit = memoryLimit;
-        this.options = List.copyOf(options);
         this.log = data.resolveSibling(name.replace(' ', '-') + ".log");
         this.arguments = List.copyOf(arguments);
         Runtime.getRuntime().addShutdownHook(endWithTheJvm);
@@ -84,20 +71,16 @@ final class ClusterProcess implements AutoCloseable {
         command.add(checkout.get().resolve("culver").toString());
         command.addAll(arguments);
         var program = new ProcessBuilder(command);
-        String options = heap + " " + Compilers.OPTION + " " + String.join(" ", COLLECTOR);
-        program.environment().put("CULVER_JAVA_OPTS", options);
+        program.environment().put("CULVER_JAVA_OPTS", heap + " " + BriefJvm.TEXT);
         return program;
     }
 
     private List<String> command(String heap) {
         List<String> command = new ArrayList<>();
         memoryLimit.ifPresent(group -> command.addAll(group.command()));
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(options);
-        command.addAll(List.of(heap, "-XX:+ExitOnOutOfMemoryError"));
-        command.addAll(COLLECTOR);
-        command.addAll(ClassArchive.NATIVE_ACCESS);
-        command.addAll(List.of("-cp", ClassArchive.CLASS_PATH, Culver.class.getName()));
+        List<String> options = new ArrayList<>(BriefJvm.OPTIONS);
+        options.addAll(List.of(heap, "-XX:+ExitOnOutOfMemoryError"));
+        command.addAll(ClassArchive.command(options));
         command.addAll(arguments);
         return command;
     }

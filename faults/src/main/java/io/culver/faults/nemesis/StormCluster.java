@@ -3,10 +3,7 @@ package io.culver.faults.nemesis;
 import io.culver.faults.storm.StormSetting;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.standalone.Culver;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.testkit.ClassArchive;
-import io.culver.testkit.Compilers;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.disk.PowerCutDisk;
@@ -47,12 +44,6 @@ public final class StormCluster implements AutoCloseable {
     private final Set<Fault> faults;
     private final Map<String, Path> checkouts;
     private final StormRing ring;
-
-    /**
-     * Options of all JVMs. Only C1 is enabled: for processes that are killed often, C2 costs more
-     * than it saves.
-     */
-    private final List<String> options = new ArrayList<>(List.of(Compilers.OPTION));
 
     private final List<ClusterProcess> mailboxes = new ArrayList<>();
     private final List<ClusterProcess> searches = new ArrayList<>();
@@ -132,7 +123,6 @@ public final class StormCluster implements AutoCloseable {
             }
             frontends.add(member("all", 0));
         } else {
-            options.add(ClassArchive.make(Culver.class, folder)); // speeds up the many starts
             ring.start();
             add(mailboxes, "mailbox", setting.mailboxes());
             startOneAfterTheOther(mailboxes); // the first node creates the schema
@@ -206,7 +196,6 @@ public final class StormCluster implements AutoCloseable {
                         anyNeeds(Requirement.MEMORY_GROUPS)
                                 ? Optional.of(MemoryLimit.prepare(name))
                                 : Optional.empty(),
-                        options,
                         arguments);
         process.use(Optional.ofNullable(checkouts.get(name)));
         return process;

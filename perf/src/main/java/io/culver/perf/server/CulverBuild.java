@@ -1,6 +1,6 @@
 package io.culver.perf.server;
 
-import io.culver.standalone.Culver;
+import io.culver.testkit.BriefJvm;
 import io.culver.testkit.ClassArchive;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,11 +24,8 @@ public record CulverBuild(List<String> command, String optionsVariable) {
 
     /** The jars of this JVM, for tests: {@code ./culver} would first train for a minute. */
     public static CulverBuild ofClassPath() {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ClassArchive.NATIVE_ACCESS);
-        command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-XX:+UseCompactObjectHeaders"));
-        command.addAll(List.of("-cp", ClassArchive.CLASS_PATH, Culver.class.getName()));
-        return new CulverBuild(command, "JDK_JAVA_OPTIONS");
+        List<String> options = new ArrayList<>(BriefJvm.OPTIONS);
+        options.add("-XX:+ExitOnOutOfMemoryError");
+        return new CulverBuild(ClassArchive.command(options), "JDK_JAVA_OPTIONS");
     }
 }

@@ -2,9 +2,8 @@ package io.culver.standalone.whole;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.culver.standalone.Culver;
+import io.culver.testkit.BriefJvm;
 import io.culver.testkit.ClassArchive;
-import io.culver.testkit.Compilers;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
 import java.io.BufferedReader;
@@ -33,9 +32,6 @@ public final class CulverProcess implements AutoCloseable {
     /** The directory for temporary files, which killed processes leave behind. */
     private static final Path SCRATCH = Path.of("target");
 
-    /** The JVM option for the class archive, which halves the time of a start. */
-    private static final String CLASSES = archive();
-
     private final Process process;
     private final Path output;
     private final CountDownLatch started = new CountDownLatch(1);
@@ -49,16 +45,6 @@ public final class CulverProcess implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
         // A virtual thread would block its carrier thread while it reads from a pipe.
         Thread.ofPlatform().daemon().start(this::watch);
-    }
-
-    private static String archive() {
-        try {
-            return ClassArchive.make(Culver.class, SCRATCH);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /** Starts the program, and waits until it prints {@code ready}. */
@@ -100,15 +86,10 @@ public final class CulverProcess implements AutoCloseable {
 
     /** The command that runs the program, without arguments. */
     static List<String> command(List<String> jvmOptions) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add(CLASSES);
-        command.add(Compilers.OPTION);
-        command.add("-Djava.io.tmpdir=" + SCRATCH.toAbsolutePath());
-        command.addAll(jvmOptions);
-        command.addAll(ClassArchive.NATIVE_ACCESS);
-        command.addAll(List.of("-cp", ClassArchive.CLASS_PATH, Culver.class.getName()));
-        return command;
+        List<String> options = new ArrayList<>(BriefJvm.OPTIONS);
+        options.add("-Djava.io.tmpdir=" + SCRATCH.toAbsolutePath());
+        options.addAll(jvmOptions);
+        return ClassArchive.command(options);
     }
 
     private static CulverProcess launch(ProcessBuilder program) throws IOException {
@@ -126,7 +107,7 @@ public final class CulverProcess implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(checkout.resolve("culver").toString()));
         command.addAll(List.of(arguments));
         var program = new ProcessBuilder(command);
-        program.environment().put("CULVER_JAVA_OPTS", "-Xmx512m " + Compilers.OPTION);
+        program.environment().put("CULVER_JAVA_OPTS", "-Xmx512m " + BriefJvm.TEXT);
         return launch(program);
     }
 

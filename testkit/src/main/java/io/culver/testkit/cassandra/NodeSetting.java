@@ -1,6 +1,6 @@
 package io.culver.testkit.cassandra;
 
-import io.culver.testkit.Compilers;
+import io.culver.testkit.BriefJvm;
 import java.util.List;
 import java.util.Map;
 
@@ -19,7 +19,7 @@ public record NodeSetting(
         List<String> options,
         boolean isManaged) {
     /** The environment for a process that runs only a few minutes. */
-    public static final Map<String, String> BRIEF = Map.of("JAVA_TOOL_OPTIONS", Compilers.OPTION);
+    public static final Map<String, String> BRIEF = Map.of("JAVA_TOOL_OPTIONS", BriefJvm.TEXT);
 
     public NodeSetting {
         settings = Map.copyOf(settings);
