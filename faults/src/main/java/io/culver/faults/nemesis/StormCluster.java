@@ -8,6 +8,7 @@ import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.disk.PowerCutDisk;
 import io.culver.testkit.net.ReservedPort;
+import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -125,12 +126,11 @@ public final class StormCluster implements AutoCloseable {
         } else {
             ring.start();
             add(mailboxes, "mailbox", setting.mailboxes());
-            startOneAfterTheOther(mailboxes); // the first node creates the schema
+            mailboxes.getFirst().restart(); // creates the schema
             add(searches, "search", setting.searches());
             add(frontends, "frontend-imap", setting.frontends());
         }
-        for (ClusterProcess member :
-                members().filter(member -> !mailboxes.contains(member)).toList()) {
+        for (ClusterProcess member : members().filter(member -> !member.isAlive()).toList()) {
             member.launch();
         }
         for (ClusterProcess member : members().toList()) {
@@ -149,13 +149,6 @@ public final class StormCluster implements AutoCloseable {
 
     private boolean anyNeeds(Requirement requirement) {
         return faults.stream().anyMatch(fault -> fault.needs(requirement));
-    }
-
-    private static void startOneAfterTheOther(List<ClusterProcess> members)
-            throws IOException, InterruptedException {
-        for (ClusterProcess member : members) {
-            member.restart();
-        }
     }
 
     private void add(List<ClusterProcess> members, String role, int count) throws IOException {
@@ -238,7 +231,7 @@ public final class StormCluster implements AutoCloseable {
                             keyspace: %s
                             replication-factor: %d
                         """,
-                        setting.warmsUp(),
+                        setting.warmsUp() && ProofSize.isFull(),
                         setting.isEmbedded() ? "embedded" : "cassandra",
                         data(role, number),
                         imapPorts.get(imap),

@@ -6,6 +6,7 @@ import io.culver.testkit.BriefJvm;
 import io.culver.testkit.ClassArchive;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
+import io.culver.testkit.proof.ProofSize;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -93,6 +94,9 @@ public final class CulverProcess implements AutoCloseable {
     }
 
     private static CulverProcess launch(ProcessBuilder program) throws IOException {
+        if (!ProofSize.isFull()) {
+            program.environment().put("CULVER_WARM_UP", "false"); // it only changes times
+        }
         Process process = program.redirectErrorStream(true).start();
         return new CulverProcess(process, Files.createTempFile(SCRATCH, "culver-", ".log"));
     }
