@@ -2,6 +2,7 @@ package io.culver.faults.nemesis;
 
 import io.culver.testkit.BriefJvm;
 import io.culver.testkit.ClassArchive;
+import io.culver.testkit.ThreadDump;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -133,7 +134,9 @@ final class ClusterProcess implements AutoCloseable {
         long end = System.nanoTime() + START.toNanos();
         while (timesReady() < starts) {
             if (System.nanoTime() > end || process == null || !process.isAlive()) {
-                throw new IOException(name + " does not start; the end of " + log + ":" + tail());
+                String threads = process == null ? "" : "\n" + ThreadDump.of(process);
+                throw new IOException(
+                        name + " does not start; the end of " + log + ":" + tail() + threads);
             }
             TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
         }
@@ -169,7 +172,8 @@ final class ClusterProcess implements AutoCloseable {
                 awaitFirst();
                 return;
             } catch (IOException e) {
-                if (attempt == ATTEMPTS) {
+                // Another attempt would hide that the process hangs.
+                if (attempt == ATTEMPTS || isAlive()) {
                     throw e;
                 }
                 kill();

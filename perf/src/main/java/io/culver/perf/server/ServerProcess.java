@@ -1,5 +1,6 @@
 package io.culver.perf.server;
 
+import io.culver.testkit.ThreadDump;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,12 @@ final class ServerProcess {
             }
             if (System.nanoTime() - begin > START.toNanos()) {
                 throw new IOException(
-                        "the server is not ready after " + START + ":\n" + LocalCommands.tail(log));
+                        "the server is not ready after "
+                                + START
+                                + ":\n"
+                                + LocalCommands.tail(log)
+                                + "\n"
+                                + ThreadDump.of(process));
             }
             Thread.sleep(POLL);
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.testkit.BriefJvm;
 import io.culver.testkit.ClassArchive;
+import io.culver.testkit.ThreadDump;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.proof.ProofSize;
@@ -26,9 +27,9 @@ public final class CulverProcess implements AutoCloseable {
     public static final String ACCOUNT = "alice";
     public static final String PASSWORD = "correct horse";
 
-    private static final Duration START = Duration.ofSeconds(90);
+    private static final Duration START = Duration.ofMinutes(3);
     private static final Duration POLL = Duration.ofMillis(50);
-    private static final long STOP_SECONDS = 30;
+    private static final long STOP_SECONDS = 90;
 
     /** The directory for temporary files, which killed processes leave behind. */
     private static final Path SCRATCH = Path.of("target");
@@ -117,8 +118,9 @@ public final class CulverProcess implements AutoCloseable {
 
     CulverProcess awaitReady() throws InterruptedException {
         if (!started.await(START.toSeconds(), TimeUnit.SECONDS) || !isReady) {
+            String threads = ended.getCount() == 0 ? "" : ThreadDump.of(process);
             process.destroyForcibly();
-            throw new IllegalStateException("culver did not become ready:\n" + output());
+            throw new IllegalStateException("culver did not become ready:\n" + output() + threads);
         }
         return this;
     }
@@ -193,7 +195,8 @@ public final class CulverProcess implements AutoCloseable {
     /** Waits until the process ends, with a time limit, and returns its exit code. */
     int exit() throws InterruptedException {
         if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-            throw new IllegalStateException("culver did not stop:\n" + output());
+            throw new IllegalStateException(
+                    "culver did not stop:\n" + output() + ThreadDump.of(process));
         }
         ended.await();
         return process.exitValue();

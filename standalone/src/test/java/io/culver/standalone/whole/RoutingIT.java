@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +87,13 @@ class RoutingIT {
         frontend = CulverProcess.freePort();
         management = CulverProcess.freePort();
         var _ = cluster.startRoutedFrontend(frontend, management);
+    }
+
+    /** A node that one test could not restart must not fail the others. */
+    @BeforeEach
+    void restartEndedNodes() throws IOException, InterruptedException {
+        first = first.isAlive() ? first : cluster.startMailbox(firstNode);
+        second = second.isAlive() ? second : cluster.startMailbox(secondNode);
     }
 
     @AfterAll

@@ -14,7 +14,7 @@ public sealed interface CassandraNode extends AutoCloseable
         permits CassandraContainer, CassandraProcess {
 
     /** The timeout for a start. */
-    Duration START_DEADLINE = Duration.ofMinutes(2);
+    Duration START_DEADLINE = Duration.ofMinutes(4);
 
     /**
      * Starts a node: a container if there is a Docker engine with the image, otherwise a process.

@@ -1,5 +1,6 @@
 package io.culver.testkit.cassandra;
 
+import io.culver.testkit.ThreadDump;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -162,8 +163,17 @@ public final class CassandraProcess implements CassandraNode {
     /** The same with another time limit: a node that joins answers only when it has its data. */
     public synchronized long await(Duration deadline) {
         Process started = Objects.requireNonNull(process);
-        Startup.await(this, started::isAlive, directory::logTail, deadline);
+        Startup.await(this, started::isAlive, () -> diagnosis(started), deadline);
         return started.pid();
+    }
+
+    private String diagnosis(Process started) {
+        try {
+            return directory.logTail() + "\n" + ThreadDump.of(started);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return directory.logTail();
+        }
     }
 
     @Override
