@@ -133,7 +133,6 @@ final class ShownMail {
         untagged.stream()
                 .map(ResponseLine::text)
                 .filter(line -> !line.endsWith(" RECENT"))
-                .filter(line -> !line.startsWith("* OK [INPROGRESS ")) // only on a slow machine
                 .map(line -> RECENT.matcher(line).replaceFirst(""))
                 .map(line -> CODE.matcher(line).replaceFirst("$1"))
                 .map(line -> line.replace("\r\n", "\\r\\n"))

@@ -36,12 +36,17 @@ public final class ImapClient implements AutoCloseable {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final int SMALL_BUFFER = 2048;
+    private static final String PROGRESS = "* OK [INPROGRESS";
+
+    /** Five minutes of them. The next one is returned, so that a hanging command shows. */
+    private static final int NOTICES_MAX = 30;
 
     private Socket socket;
     private OutputStream out;
     private ResponseReader in;
     private @Nullable Inflated inflated; // null without compression
     private int commands;
+    private boolean showsProgress;
 
     private ImapClient(Socket socket) throws IOException {
         this(socket, ResponseReader.INITIAL_BUFFER);
@@ -187,10 +192,24 @@ public final class ImapClient implements AutoCloseable {
     /** Returns the next response. */
     public ResponseLine read() {
         try {
-            return in.next();
+            return next();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read", e);
         }
+    }
+
+    /** From now on, reads also return INPROGRESS. */
+    public void showProgress() {
+        showsProgress = true;
+    }
+
+    /** Any command can get INPROGRESS on a busy machine, so it is skipped. RFC 9585 §4 */
+    private ResponseLine next() throws IOException {
+        ResponseLine line = in.next();
+        for (int i = 0; i < NOTICES_MAX && !showsProgress && line.startsWith(PROGRESS); i++) {
+            line = in.next();
+        }
+        return line;
     }
 
     /**
@@ -201,7 +220,7 @@ public final class ImapClient implements AutoCloseable {
         try {
             socket.setSoTimeout(Math.toIntExact(Math.max(1, timeout.toMillis())));
             try {
-                return Optional.of(in.next());
+                return Optional.of(next());
             } catch (SocketTimeoutException e) {
                 return Optional.empty();
             } finally {
@@ -215,7 +234,7 @@ public final class ImapClient implements AutoCloseable {
     /** Returns true if the server closes the connection before another response. */
     public boolean readsEnd() {
         try {
-            var _ = in.next();
+            var _ = next();
             return false;
         } catch (SocketTimeoutException e) {
             return false;

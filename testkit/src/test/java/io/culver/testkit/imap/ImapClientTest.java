@@ -28,6 +28,17 @@ final class ImapClientTest {
     }
 
     @Test
+    void skipsNoticesOfProgressUnlessTheyAreWanted() throws IOException {
+        String notice = "* OK [INPROGRESS (NIL NIL NIL)] Still working";
+        try (var server = answering(notice + "\r\n* SEARCH 2\r\n%s OK done\r\n");
+                ImapClient client = greeted(server)) {
+            assertEquals(List.of("* SEARCH 2"), texts(client.command("SEARCH ALL")));
+            client.showProgress();
+            assertEquals(List.of(notice, "* SEARCH 2"), texts(client.command("SEARCH ALL")));
+        }
+    }
+
+    @Test
     void readsLiteralsWithLineBreaks() throws IOException {
         String answer = "* 1 FETCH (BODY[] {8}\r\na\r\n{3}\r\n UID 7)\r\n%s OK done\r\n";
         try (var server = answering(answer);
