@@ -11,7 +11,8 @@ public enum Release {
     V0_2(0, 2),
     V0_3(0, 3),
     V0_4(0, 4),
-    V0_5(0, 5);
+    V0_5(0, 5),
+    V0_6(0, 6);
 
     private final int major;
     private final int minor;

@@ -3,6 +3,7 @@ package io.culver.testkit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * The versions whose stores this version reads, and whose processes can run in one cluster with
@@ -10,28 +11,47 @@ import java.nio.file.Path;
  */
 public enum EarlierVersion {
     /** 0.1: embedded format 2; Cassandra's schema up to V003. */
-    FIRST("2f6b57b"),
+    FIRST("0.1", "2f6b57b"),
 
     /** 0.2: Cassandra's schema up to V012. */
-    SECOND("6afb5745"),
+    SECOND("0.2", "6afb5745"),
 
     /** 0.3: embedded format 3; Cassandra's schema up to V017; parcels. */
-    THIRD("c3b18df4"),
+    THIRD("0.3", "c3b18df4"),
 
     /** 0.4: Cassandra's schema up to V019; standbys; shared backups. */
-    FOURTH("5b962885");
+    FOURTH("0.4", "5b962885"),
+
+    /** 0.5: Cassandra's schema up to V020; slim metas; legal holds. */
+    FIFTH("0.5", "387512e2");
 
     private static final Path BUILD = Path.of("standalone", "src", "test", "past", "build");
 
+    private final String number;
     private final String commit;
 
-    EarlierVersion(String commit) {
+    EarlierVersion(String number, String commit) {
+        this.number = number;
         this.commit = commit;
     }
 
     /** The last release. */
     public static EarlierVersion last() {
         return values()[values().length - 1];
+    }
+
+    /** This release and all later ones. */
+    public Stream<EarlierVersion> andLater() {
+        return Stream.of(values()).filter(it -> !it.isBefore(this));
+    }
+
+    public boolean isBefore(EarlierVersion other) {
+        return compareTo(other) < 0;
+    }
+
+    /** Such as {@code 0.4}. */
+    public String number() {
+        return number;
     }
 
     /** The abbreviated id of the version's commit. */

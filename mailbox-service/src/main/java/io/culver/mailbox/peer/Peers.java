@@ -96,8 +96,9 @@ public interface Peers {
     /**
      * A ready node that runs a release before this one. May call other nodes.
      *
-     * <p>A node that does not answer counts as one of the previous release. So it holds up only
-     * what is new in the latest release, and no everyday command.
+     * <p>A node that does not answer counts as one of 0.4, which a cluster can still be upgraded
+     * from, and which would sweep held mail. So it holds up only what is newer, and no everyday
+     * command.
      */
     default Optional<Node> before(Release needed) {
         return needed == Release.V0_1
@@ -106,7 +107,7 @@ public interface Peers {
                         .filter(node ->
                                 node.release()
                                         .map(it -> it.isBefore(needed))
-                                        .orElse(needed == Release.latest()))
+                                        .orElse(Release.V0_4.isBefore(needed)))
                         .findFirst();
     }
 

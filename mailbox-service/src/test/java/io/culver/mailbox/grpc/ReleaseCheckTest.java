@@ -115,7 +115,8 @@ class ReleaseCheckTest {
     void aNodeThatDoesNotAnswerHoldsUpOnlyWhatIsNew() {
         Peers peers = new Beside(Optional.empty());
 
-        assertTrue(peers.before(Release.V0_3).isEmpty());
+        assertTrue(peers.before(Release.V0_4).isEmpty());
+        assertTrue(peers.before(Release.V0_5).isPresent(), "it could sweep held mail");
         MailException refusal =
                 assertThrows(MailException.class, () -> peers.require(Release.latest(), "This"));
         assertEquals(

@@ -1,5 +1,6 @@
 package io.culver.standalone.past;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.standalone.whole.CulverProcess;
@@ -7,25 +8,30 @@ import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
 import io.culver.testkit.proof.ProofGroup;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** An account moves to the last release, and back. */
+/** An account moves to an earlier release, and back. */
 @Proof(group = ProofGroup.MOVES, minutes = 2)
 class MoveBetweenVersionsIT {
-    @Test
-    void namesWhatTheLastReleaseCannotTake(@TempDir Path folder) throws Exception {
+    @ParameterizedTest
+    @EnumSource(from = "FOURTH")
+    void namesWhatThatReleaseCannotTake(EarlierVersion version, @TempDir Path folder)
+            throws Exception {
         var present = new PastSite(folder, "present");
         var earlier = new PastSite(folder, "earlier");
         try (CulverProcess _ = present.start();
-                CulverProcess _ = earlier.start(EarlierVersion.last())) {
+                CulverProcess _ = earlier.start(version)) {
             present.run("account", "add", "ada", "--none");
             present.run("account", "person", "ada", "Ada Lovelace");
 
             String there = present.run("account", "move", "ada", "--to=" + earlier.data);
 
-            assertTrue(
-                    there.contains("dropped: the person's name, which a Culver before 0.5"), there);
+            assertEquals(
+                    version == EarlierVersion.FOURTH,
+                    there.contains("dropped: the person's name, which a Culver before 0.5"),
+                    there);
             earlier.run("account", "verify", "ada");
             present.run("account", "delete", "ada");
 

@@ -36,8 +36,7 @@ class PastCopiesIT {
     @TempDir private Path folder;
 
     static Stream<EarlierVersion> versions() {
-        return Stream.of(EarlierVersion.values())
-                .filter(it -> it.compareTo(EarlierVersion.FOURTH) >= 0);
+        return EarlierVersion.FOURTH.andLater();
     }
 
     @BeforeAll

@@ -52,28 +52,25 @@ class StandbyUpgradeIT {
         }
     }
 
-    /**
-     * In the wrong order, the last release is left as a standby and as a target, where it would
-     * sweep.
-     */
+    /** In the wrong order, 0.4 is left as a standby and as a target, where it would sweep. */
     @Test
-    void noLegalHoldGetsToTheLastRelease(@TempDir Path folder) throws Exception {
-        EarlierVersion last = EarlierVersion.last();
+    void noLegalHoldGetsToAReleaseWithoutHolds(@TempDir Path folder) throws Exception {
+        EarlierVersion earlier = EarlierVersion.FOURTH;
         var primary = new PastSite(folder, "primary");
         var standby = new PastSite(folder, "standby");
         var target = new PastSite(folder, "target");
         var restored = new PastSite(folder, "restored");
         var ada = new LoginName("ada");
         String pack = folder.resolve("ada.culver").toString();
-        try (CulverProcess _ = primary.start(last);
-                CulverProcess _ = standby.start(last)) {
-            standby.follow(primary, last);
+        try (CulverProcess _ = primary.start(earlier);
+                CulverProcess _ = standby.start(earlier)) {
+            standby.follow(primary, earlier);
             standby.awaitAllChanges();
         }
         try (CulverProcess _ = primary.start();
                 AdministrationClient administration = AdministrationClient.open(primary.data)) {
             administration.addAccount(ada, Secret.of("correct horse"));
-            try (CulverProcess _ = standby.start(last)) {
+            try (CulverProcess _ = standby.start(earlier)) {
                 assertRefused(
                         "must wait until the standby",
                         () -> administration.run(AddHold.of("order-17", ada)));
@@ -82,17 +79,17 @@ class StandbyUpgradeIT {
             primary.run("hold", "add", "order-17", "ada");
             primary.run("account", "pack", "ada", pack);
             primary.run("backup", restored.data.resolve("store").toString());
-            try (CulverProcess _ = target.start(last)) {
+            try (CulverProcess _ = target.start(earlier)) {
                 assertRefused(
                         "0.5 or later",
                         () -> primary.run("account", "move", "ada", "--to=" + target.data));
                 assertRefused(
                         "end of the account is missing",
-                        () -> target.run(last, "account", "unpack", pack));
+                        () -> target.run(earlier, "account", "unpack", pack));
             }
         }
-        assertRefused("newer Culver", () -> primary.start(last).close());
-        assertRefused("newer Culver", () -> restored.start(last).close());
+        assertRefused("newer Culver", () -> primary.start(earlier).close());
+        assertRefused("newer Culver", () -> restored.start(earlier).close());
     }
 
     private static void assertRefused(String words, Executable step) {

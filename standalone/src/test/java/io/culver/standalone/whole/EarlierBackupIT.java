@@ -30,7 +30,7 @@ class EarlierBackupIT {
     @TempDir private Path folder;
 
     @ParameterizedTest
-    @CsvSource({"THIRD, false", "FOURTH, false", "FOURTH, true"})
+    @CsvSource({"THIRD, false", "FOURTH, false", "FOURTH, true", "FIFTH, false", "FIFTH, true"})
     void itsMailComesBackWhole(EarlierVersion version, boolean isShared) throws Exception {
         Path earlier = version.checkout();
         var programs = new OperatorPrograms(folder.resolve("programs"));

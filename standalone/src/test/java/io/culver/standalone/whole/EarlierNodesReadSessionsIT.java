@@ -98,7 +98,7 @@ class EarlierNodesReadSessionsIT {
         return switch (version) {
             case FIRST -> "";
             case SECOND -> " \\[login \\p{XDigit}{8} password -]";
-            case THIRD, FOURTH -> " \\[login \\p{XDigit}{8} password 127.0.0.1]";
+            case THIRD, FOURTH, FIFTH -> " \\[login \\p{XDigit}{8} password 127.0.0.1]";
         };
     }
 

@@ -148,14 +148,8 @@ class OldestVersionIT {
     @EnumSource
     void eachCommandWaitsForTheReleaseThatUnderstandsIt(EarlierVersion version) throws Exception {
         Path script = Files.writeString(folder.resolve("script"), "keep;\n");
-        String runs =
-                switch (version) {
-                    case FIRST -> "0.1";
-                    case SECOND -> "0.2";
-                    case THIRD -> "0.3";
-                    case FOURTH -> "0.4";
-                };
-        String shown = version == EarlierVersion.FOURTH ? "0.4.0" : "before 0.4";
+        String runs = version.number();
+        String shown = version.isBefore(EarlierVersion.FOURTH) ? "before 0.4" : runs + ".0";
         String refusal =
                 "must wait until mailbox node 127.0.0.1:%s is upgraded: it runs %s"
                         .formatted(earlier, runs);
