@@ -1,5 +1,6 @@
 package io.culver.standalone.past;
 
+import static io.culver.standalone.past.PastSite.recorded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -42,7 +43,7 @@ class PastCopiesIT {
     @BeforeAll
     static void rewrite(@TempDir Path scratch) throws IOException, InterruptedException {
         for (EarlierVersion version : versions().toList()) {
-            if (version.commit().equals(System.getProperty("past"))) {
+            if (PastSite.isRewritten(version)) {
                 write(version, scratch);
             }
         }
@@ -53,7 +54,7 @@ class PastCopiesIT {
     void aPackIsUnpacked(EarlierVersion version) throws IOException, InterruptedException {
         var site = new PastSite(folder, "target");
         try (CulverProcess _ = site.start()) {
-            site.run("account", "unpack", file(version, PACK).toString());
+            site.run("account", "unpack", recorded(version, PACK).toString());
             assertWhole(version, site);
         }
     }
@@ -62,7 +63,7 @@ class PastCopiesIT {
     @MethodSource("versions")
     void aBackupIsRestored(EarlierVersion version) throws IOException, InterruptedException {
         var site = new PastSite(folder, "restored");
-        FolderArchive.unpack(file(version, BACKUP), site.data.resolve("store"));
+        FolderArchive.unpack(recorded(version, BACKUP), site.data.resolve("store"));
         try (CulverProcess _ = site.start()) {
             assertTrue(site.run("cluster", "status").contains("copy of a backup"));
             site.run("cluster", "adopt");
@@ -74,11 +75,11 @@ class PastCopiesIT {
     @MethodSource("versions")
     void aStandbyTakesOver(EarlierVersion version) throws IOException, InterruptedException {
         var site = new PastSite(folder, "standby");
-        FolderArchive.unpack(file(version, STANDBY), site.data);
+        FolderArchive.unpack(recorded(version, STANDBY), site.data);
         try (CulverProcess _ = site.start()) {
             assertTrue(site.run("site", "status").contains("role: paused"));
             site.run("site", "promote", "--force");
-            assertEquals(Files.readAllLines(file(version, VALIDITY)), validity(site));
+            assertEquals(Files.readAllLines(recorded(version, VALIDITY)), validity(site));
             assertWhole(version, site);
         }
     }
@@ -86,7 +87,7 @@ class PastCopiesIT {
     private static void assertWhole(EarlierVersion version, PastSite site)
             throws IOException, InterruptedException {
         assertIterableEquals(
-                Files.readAllLines(file(version, MESSAGES)),
+                Files.readAllLines(recorded(version, MESSAGES)),
                 ShownMail.messagesOf(site.imap, PastMail.ALICE));
         try (ImapClient client = PastMail.logIn(site.imap, PastMail.ALICE)) {
             client.append("INBOX", new byte[] {'x'}).orThrow();
@@ -112,24 +113,22 @@ class PastCopiesIT {
             mail.fill();
             mail.restore();
             Files.write(
-                    file(version, MESSAGES), ShownMail.messagesOf(primary.imap, PastMail.ALICE));
-            Files.write(file(version, VALIDITY), validity(primary));
+                    recorded(version, MESSAGES),
+                    ShownMail.messagesOf(primary.imap, PastMail.ALICE));
+            Files.write(recorded(version, VALIDITY), validity(primary));
 
-            Files.deleteIfExists(file(version, PACK));
-            primary.run(version, "account", "pack", PastMail.ALICE, file(version, PACK).toString());
+            Files.deleteIfExists(recorded(version, PACK));
+            primary.run(
+                    version, "account", "pack", PastMail.ALICE, recorded(version, PACK).toString());
             primary.run(version, "backup", scratch.resolve("backup").toString());
-            FolderArchive.pack(scratch.resolve("backup"), file(version, BACKUP));
+            FolderArchive.pack(scratch.resolve("backup"), recorded(version, BACKUP));
 
             standby.follow(primary, version);
             standby.awaitAllChanges();
             // A standby that is opened later must not call a port that is by then somebody else's.
             standby.run(version, "site", "pause");
             var _ = following.stop();
-            FolderArchive.pack(standby.data, file(version, STANDBY));
+            FolderArchive.pack(standby.data, recorded(version, STANDBY));
         }
-    }
-
-    private static Path file(EarlierVersion version, String name) {
-        return Path.of("src", "test", "past", version.commit(), name).toAbsolutePath();
     }
 }

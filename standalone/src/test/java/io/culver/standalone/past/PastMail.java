@@ -99,6 +99,14 @@ final class PastMail {
         }
     }
 
+    /** Only the first account, which is quick and small. */
+    void fillAlice() {
+        administration.addAccount(new LoginName(ALICE), Secret.of(password(ALICE)));
+        try (ImapClient alice = logIn(server, ALICE)) {
+            everyChange(alice);
+        }
+    }
+
     /** Restores deleted mail, which is stored as copies of past messages. */
     void restore() {
         try (ImapClient alice = logIn(server, ALICE)) {

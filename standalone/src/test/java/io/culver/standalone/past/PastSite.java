@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A data directory with its ports, which an earlier version and this one can serve in turn. */
@@ -25,6 +27,11 @@ final class PastSite {
     private final Path config;
 
     PastSite(Path folder, String name) throws IOException {
+        this(folder, name, Map.of());
+    }
+
+    /** With further settings, whose keys lack {@code culver.}. */
+    PastSite(Path folder, String name, Map<String, Object> settings) throws IOException {
         data = folder.resolve(name);
         String text =
                 String.format(
@@ -35,20 +42,36 @@ final class PastSite {
                           warm-up: false
                           imap: {port: %d, tls-port: 0, insecure-plaintext-login: true}
                           mailbox: {retention: 36500d}
-                          site: {port: %d}
                         """,
                         data,
-                        imap.getPort(),
-                        sitePort);
-        config = Files.writeString(folder.resolve(name + ".yml"), text);
+                        imap.getPort());
+        String further =
+                settings.entrySet().stream()
+                        .map(it -> "  %s: \"%s\"\n".formatted(it.getKey(), it.getValue()))
+                        .collect(Collectors.joining());
+        config = Files.writeString(folder.resolve(name + ".yml"), text + further);
+    }
+
+    /** A file that the version has written. */
+    static Path recorded(EarlierVersion version, String name) {
+        return Path.of("src", "test", "past", version.commit(), name).toAbsolutePath();
+    }
+
+    /** Whether {@code -Dpast=COMMIT} asks to write the version's files again. */
+    static boolean isRewritten(EarlierVersion version) {
+        return version.commit().equals(System.getProperty("past"));
     }
 
     CulverProcess start() throws IOException, InterruptedException {
-        return CulverProcess.start("serve", "--config=" + config);
+        return CulverProcess.start("serve", "--config=" + config, "--site-port=" + sitePort);
     }
 
     CulverProcess start(EarlierVersion version) throws IOException, InterruptedException {
-        return CulverProcess.startIn(version.checkout(), "serve", "--config=" + config);
+        if (version.isBefore(EarlierVersion.FOURTH)) { // it has no standbys
+            return CulverProcess.startIn(version.checkout(), "serve", "--config=" + config);
+        }
+        return CulverProcess.startIn(
+                version.checkout(), "serve", "--config=" + config, "--site-port=" + sitePort);
     }
 
     /** Runs a command of this version, which must succeed. */

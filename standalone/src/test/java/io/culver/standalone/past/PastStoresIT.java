@@ -1,5 +1,6 @@
 package io.culver.standalone.past;
 
+import static io.culver.standalone.past.PastSite.recorded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
@@ -13,21 +14,15 @@ import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -41,8 +36,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Execution(ExecutionMode.CONCURRENT)
 class PastStoresIT {
-    private static final String REWRITTEN = System.getProperty("past", "");
-    private static final Path STORES = Path.of("src", "test", "past");
 
     private static final int TERMINATED = 143; // 128 + SIGTERM
 
@@ -61,10 +54,10 @@ class PastStoresIT {
     @ParameterizedTest
     @EnumSource
     void embeddedStore(EarlierVersion version) throws IOException, InterruptedException {
-        Path archive = file(version, "embedded.zip");
-        Path shown = file(version, "embedded.txt");
+        Path archive = recorded(version, "embedded.zip");
+        Path shown = recorded(version, "embedded.txt");
         configure("store: embedded");
-        if (version.commit().equals(REWRITTEN)) {
+        if (PastSite.isRewritten(version)) {
             write(version, shown);
             FolderArchive.pack(data, archive);
         } else {
@@ -77,8 +70,8 @@ class PastStoresIT {
     @ParameterizedTest
     @EnumSource
     void cassandraStore(EarlierVersion version) throws IOException, InterruptedException {
-        Path archive = file(version, "cassandra.cql.gz");
-        Path shown = file(version, "cassandra.txt");
+        Path archive = recorded(version, "cassandra.cql.gz");
+        Path shown = recorded(version, "cassandra.txt");
         String name = version == EarlierVersion.FIRST ? "past" : "past_" + version.commit();
         CassandraNode node = CassandraNode.shared();
         String contactPoint =
@@ -90,24 +83,14 @@ class PastStoresIT {
                 """
                         .formatted(contactPoint, name));
         try (var keyspace = new StoredKeyspace(node)) {
-            if (version.commit().equals(REWRITTEN)) {
+            if (PastSite.isRewritten(version)) {
                 write(version, shown);
-                try (var out = new GZIPOutputStream(Files.newOutputStream(archive));
-                        var text = new PrintWriter(out, false, StandardCharsets.UTF_8)) {
-                    keyspace.save(name, text);
-                }
+                keyspace.save(name, archive);
             } else {
-                try (var in = new GZIPInputStream(Files.newInputStream(archive));
-                        var text = new InputStreamReader(in, StandardCharsets.UTF_8)) {
-                    keyspace.load(new BufferedReader(text));
-                }
+                keyspace.load(archive);
             }
         }
         assertShownAsBefore(shown);
-    }
-
-    private static Path file(EarlierVersion version, String name) {
-        return STORES.resolve(version.commit()).resolve(name);
     }
 
     private void configure(String store) throws IOException {

@@ -79,6 +79,17 @@ final class ShownMail {
         }
     }
 
+    /** The same, and what is read from the metas of messages. */
+    static List<String> withHeaders(InetSocketAddress server, String login) {
+        try (ImapClient client = PastMail.logIn(server, login)) {
+            var shown = new ShownMail(client);
+            shown.lines.addAll(messagesOf(server, login));
+            client.command("EXAMINE Offers").orThrow();
+            shown.show("UID FETCH 1:* (ENVELOPE BODYSTRUCTURE BODY.PEEK[HEADER])");
+            return shown.lines;
+        }
+    }
+
     private static List<String> of(InetSocketAddress server, String login) {
         try (ImapClient client = PastMail.logIn(server, login)) {
             client.command("ENABLE QRESYNC").orThrow();

@@ -9,10 +9,16 @@ import com.datastax.oss.driver.api.core.metadata.schema.TableMetadata;
 import io.culver.testkit.cassandra.CassandraNode;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 /** Saves a keyspace as CQL statements and loads it again. */
 final class StoredKeyspace implements AutoCloseable {
@@ -33,8 +39,15 @@ final class StoredKeyspace implements AutoCloseable {
                         .build();
     }
 
+    void save(String name, Path archive) throws IOException {
+        try (var out = new GZIPOutputStream(Files.newOutputStream(archive));
+                var text = new PrintWriter(out, false, StandardCharsets.UTF_8)) {
+            save(name, text);
+        }
+    }
+
     /** Writes one statement per line: the schema, and an INSERT for each row. */
-    void save(String name, PrintWriter out) {
+    private void save(String name, PrintWriter out) {
         KeyspaceMetadata keyspace = session.refreshSchema().getKeyspace(name).orElseThrow();
         out.println(oneLine(keyspace.describe(false)));
         for (TableMetadata table : keyspace.getTables().values()) {
@@ -52,11 +65,10 @@ final class StoredKeyspace implements AutoCloseable {
         return statement.replaceAll("\\s+", " ").strip();
     }
 
-    void load(BufferedReader statements) throws IOException {
-        String statement = statements.readLine();
-        while (statement != null) {
-            var _ = session.execute(statement);
-            statement = statements.readLine();
+    void load(Path archive) throws IOException {
+        try (var in = new GZIPInputStream(Files.newInputStream(archive));
+                var text = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
+            text.lines().forEach(session::execute);
         }
     }
 
