@@ -89,6 +89,7 @@ public final class ServedNode implements AutoCloseable {
     private final Holding holding = new Holding();
     private final LostResponses cuts = new LostResponses();
     private final ReceivedCalls calls = new ReceivedCalls();
+    private final WireFacts wire = new WireFacts();
     private MailboxService service;
     private Server server;
 
@@ -148,6 +149,7 @@ public final class ServedNode implements AutoCloseable {
                     .intercept(holding)
                     .intercept(cuts)
                     .intercept(calls)
+                    .intercept(wire)
                     .build()
                     .start();
         } catch (IOException e) {
@@ -175,6 +177,10 @@ public final class ServedNode implements AutoCloseable {
     /** Returns the interceptor that loses responses. */
     public LostResponses cuts() {
         return cuts;
+    }
+
+    public WireFacts wire() {
+        return wire;
     }
 
     public ReceivedCalls calls() {

@@ -13,7 +13,8 @@ import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.imap.RunningIdle;
 import io.culver.testkit.proof.Proof;
 import io.culver.testkit.proof.ProofGroup;
-import io.culver.testkit.transcript.Transcripts;
+import io.culver.testkit.proof.ProofSize;
+import io.culver.testkit.transcript.CoveringTranscripts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -45,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterIT {
     private static final byte[] MESSAGE =
             "Subject: hello\r\n\r\nwords to find\r\n".getBytes(StandardCharsets.US_ASCII);
-    private static final Duration PUSH = Duration.ofSeconds(10);
+    private static final Duration PUSH = ProofSize.of(ImapClient.TIMEOUT, Duration.ofSeconds(10));
     private static final String DAMAGED = "NO [CORRUPTION] Mailbox is damaged";
 
     private static final int CHANGES_PER_CHECK = 20;
@@ -90,9 +91,9 @@ class ClusterIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> sessions() {
+    Stream<DynamicTest> sessions() throws IOException {
         Path data = Cluster.data(folder, "mailbox", mailboxPort, 0);
-        return Transcripts.in(TranscriptsIT.TRANSCRIPTS, new ProcessHost(data, firstPort));
+        return CoveringTranscripts.in(TranscriptsIT.TRANSCRIPTS, new ProcessHost(data, firstPort));
     }
 
     /** Rules E11, G16. */
