@@ -10,12 +10,11 @@ final class ProjectClasses {
     /** Large, and not ours. The rules still see who uses them. */
     private static final Pattern GENERATED = Pattern.compile(".*/io/culver/proto/\\w+/v1/.*");
 
-    private static final String TESTS =
-            ProjectClasses.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+    private static final Pattern TESTS = Pattern.compile(".*(/test-classes/|-tests\\.jar).*");
 
     static final JavaClasses ALL =
             new ClassFileImporter()
-                    .withImportOption(location -> !location.contains(TESTS))
+                    .withImportOption(location -> !location.matches(TESTS))
                     .withImportOption(location -> !location.matches(GENERATED))
                     .importPackages("io.culver");
 

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Wrong passwords are delayed in clusters whose processes run different versions. */
@@ -48,7 +47,6 @@ class MixedLoginsIT {
     @TempDir private Path folder;
 
     private List<Integer> nodes = PORTS.subList(0, 1);
-    private boolean usesTls = true;
     private int perAddress = 1_000;
 
     @AfterEach
@@ -66,11 +64,9 @@ class MixedLoginsIT {
         assertDelays();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aNewFrontEndAtAnEarlierNode(EarlierVersion version) throws Exception {
-        usesTls = version != EarlierVersion.FIRST;
-        startNode(0, version);
+    @Test
+    void aNewFrontEndAtANodeOfTheLastRelease() throws Exception {
+        startNode(0, EarlierVersion.last());
         startFrontEnd(CulverProcess::start);
         assertDelays();
     }
@@ -82,7 +78,7 @@ class MixedLoginsIT {
         CulverProcess.logIn(imap).close();
         // A call that is too slow divides the count between the front end and the node.
         double delays = sum(DELAYS);
-        assertTrue(delays == 4 || (delays > 0 && usesTls && unshared() > 0), "delays: " + delays);
+        assertTrue(delays == 4 || (delays > 0 && unshared() > 0), "delays: " + delays);
     }
 
     /**
@@ -215,6 +211,6 @@ class MixedLoginsIT {
                                 .formatted(perAddress);
         return Files.writeString(
                 own.resolve("culver.yml"),
-                config + (usesTls ? tls : "") + (role == ProcessRole.MAILBOX ? "" : limits));
+                config + tls + (role == ProcessRole.MAILBOX ? "" : limits));
     }
 }

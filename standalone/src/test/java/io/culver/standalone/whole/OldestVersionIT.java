@@ -1,18 +1,12 @@
 package io.culver.standalone.whole;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.proto.mailbox.v1.AdministrationGrpc;
-import io.culver.proto.mailbox.v1.DisableAccountRequest;
 import io.culver.standalone.Culver;
-import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.proof.Proof;
 import io.culver.testkit.proof.ProofGroup;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -22,8 +16,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * What an earlier node would misread is refused while it runs. Each node has a store of its own.
@@ -31,33 +23,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Proof(group = ProofGroup.OLDEST, minutes = 13)
 @Timeout(900)
 class OldestVersionIT {
-    /** Commands with the release that each needs. */
-    private static final String NEEDS =
-            """
-            0.1 account add bob --password=secret
-            0.1 account add eve --none
-            0.1 account quota bob --storage=1G
-            0.1 account retention bob
-            0.1 account expiry bob
-            0.2 account alias bob robert
-            0.2 account app-password add bob phone
-            0.2 account password bob --hash={SHA}qUqP5cyxm6YcTAhz05Hph5gvu9M=
-            0.2 account retention bob 3d
-            0.2 account resync bob
-            0.2 mailbox share bob INBOX --with=eve --rights=lr
-            0.2 sieve put bob main SCRIPT
-            0.2 account disable eve
-            0.2 account rename eve eva
-            0.3 account app-password add bob printer --send-only
-            0.3 account password bob --hash={PLAIN-MD5}098f6bcd4621d373cade4e832627b4f6
-            0.3 account password bob --hash={SHA}a94a8fe5ccb19ba61c4c0873d391e987982fbbd3
-            0.3 account expiry bob --trash=30d
-            0.3 account names bob --separator=.
-            0.3 domain add example.org
-            0.3 receiver add panel
-            0.4 administrator add monitor --read-only
-            """;
-
     @TempDir private Path folder;
     private final int earlier = CulverProcess.freePort();
     private final int later = CulverProcess.freePort();
@@ -80,14 +45,6 @@ class OldestVersionIT {
                                         earlier,
                                         later,
                                         CulverProcess.freePort()));
-    }
-
-    /** For the earlier node, with only the keys that each version knows. */
-    private String plainConfig() throws IOException {
-        String text =
-                "culver: {store: memory, warm-up: false, data: \"%s\", mailbox: {port: %s, target: \"127.0.0.1:%2$s\"}, search: {target: \"127.0.0.1:%s\"}}"
-                        .formatted(folder.resolve("earlier"), earlier, CulverProcess.freePort());
-        return "--config=" + Files.writeString(folder.resolve("plain.yml"), text);
     }
 
     private String culver(String node, String command) {
@@ -141,50 +98,6 @@ class OldestVersionIT {
             }
             Eventually.eventually(() -> culver("later", pack).contains("restored"));
             assertHas("added", culver("later", commands.get(1)));
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void eachCommandWaitsForTheReleaseThatUnderstandsIt(EarlierVersion version) throws Exception {
-        Path script = Files.writeString(folder.resolve("script"), "keep;\n");
-        String runs = version.number();
-        String shown = version.isBefore(EarlierVersion.FOURTH) ? "before 0.4" : runs + ".0";
-        String refusal =
-                "must wait until mailbox node 127.0.0.1:%s is upgraded: it runs %s"
-                        .formatted(earlier, runs);
-        try (CulverProcess _ =
-                        CulverProcess.startIn(
-                                version.checkout(), "serve", "--role=mailbox", plainConfig());
-                CulverProcess _ =
-                        CulverProcess.start("serve", "--role=mailbox", config("later", later));
-                AdministrationClient client = AdministrationClient.open(folder.resolve("later"))) {
-            Eventually.eventually(() ->
-                    culver("later", "cluster status")
-                            .contains("127.0.0.1:%s: %s".formatted(earlier, shown)));
-            for (String line : NEEDS.replace("SCRIPT", script.toString()).lines().toList()) {
-                String[] row = line.split(" ", 2);
-                if (row[0].compareTo(runs) > 0) {
-                    assertHas(refusal, culver("later", row[1]));
-                } else {
-                    assertEquals(
-                            0,
-                            Culver.run(
-                                    (row[1] + " --data=" + folder.resolve("later")).split(" ", -1)),
-                            line);
-                }
-            }
-            if (version == EarlierVersion.FIRST) {
-                var request = DisableAccountRequest.newBuilder().setLogin("bob").build();
-                assertHas(
-                        refusal,
-                        assertThrows(
-                                        StatusRuntimeException.class,
-                                        () ->
-                                                AdministrationGrpc.newBlockingStub(client.channel())
-                                                        .disableAccount(request))
-                                .toString());
-            }
         }
     }
 

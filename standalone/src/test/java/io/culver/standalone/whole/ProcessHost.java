@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Runs transcripts against a server process. */
-final class ProcessHost implements TranscriptHost {
+public final class ProcessHost implements TranscriptHost {
     private static final Pattern NAME = Pattern.compile("\"/\" \"?([^\"]+?)\"?$");
 
     private final Path data;
@@ -30,7 +30,7 @@ final class ProcessHost implements TranscriptHost {
      * @param data the data directory of the process that has the mailboxes
      * @param port the IMAP port
      */
-    ProcessHost(Path data, int port) {
+    public ProcessHost(Path data, int port) {
         this.data = data;
         this.port = port;
     }
@@ -94,6 +94,6 @@ final class ProcessHost implements TranscriptHost {
     }
 
     private String login() {
-        return "transcript" + accounts;
+        return "transcript" + port + "-" + accounts;
     }
 }

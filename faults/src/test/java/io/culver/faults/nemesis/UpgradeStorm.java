@@ -1,0 +1,137 @@
+package io.culver.faults.nemesis;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.faults.history.Event;
+import io.culver.faults.history.StormCommand;
+import io.culver.faults.history.Verb;
+import io.culver.faults.invariant.Checker;
+import io.culver.faults.invariant.Verdict;
+import io.culver.faults.storm.Storm;
+import io.culver.faults.storm.StormClock;
+import io.culver.faults.storm.StormSetting;
+import io.culver.model.login.LoginAttempt.Outcome;
+import io.culver.testkit.proof.ProofSize;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** A storm that lasts for a whole upgrade, in which no command may fail. */
+final class UpgradeStorm {
+    private static final int USERS = 4;
+
+    /** The time within which a session in IDLE must be notified. Small proofs assert none. */
+    private static final Duration PUSH = ProofSize.of(Duration.ofDays(1), Duration.ofSeconds(2));
+
+    /** Acknowledged commands in each arrangement of versions. */
+    private static final int COMMANDS = ProofSize.of(150, 1_500);
+
+    /** Sessions create mailboxes that exist, and name some that do not. */
+    private static final Set<String> EXPECTED = Set.of("ALREADYEXISTS", "NONEXISTENT");
+
+    private final Queue<Event> history = new ConcurrentLinkedQueue<>();
+    private final Semaphore acknowledged = new Semaphore(0);
+    private final StormClock clock = new StormClock();
+    private final Storm storm;
+    private final FutureTask<List<Event>> run = new FutureTask<>(this::run);
+
+    private UpgradeStorm(List<InetSocketAddress> endpoints) {
+        var setting =
+                new StormSetting(
+                        endpoints,
+                        false,
+                        USERS,
+                        4,
+                        Long.MAX_VALUE,
+                        Duration.ofHours(1),
+                        Duration.ofMillis(ProofSize.of(1_500, 200)),
+                        Duration.ofSeconds(4),
+                        Duration.ofSeconds(60),
+                        Duration.ofSeconds(2),
+                        42,
+                        StormCluster.PASSWORD);
+        storm = new Storm(setting, clock, this::note);
+    }
+
+    static UpgradeStorm begin(UpgradedCluster cluster) {
+        for (int i = 0; i < USERS; i++) {
+            cluster.addAccount(StormSetting.user(i));
+        }
+        var begun =
+                new UpgradeStorm(cluster.frontends.stream().map(ClusterProcess::address).toList());
+        Thread.startVirtualThread(begun.run);
+        return begun;
+    }
+
+    private List<Event> run() throws InterruptedException {
+        storm.run(() -> {});
+        return List.copyOf(history);
+    }
+
+    private void note(Event event) {
+        history.add(event);
+        if (event.isOk()) {
+            acknowledged.release();
+        }
+    }
+
+    /**
+     * Restarts a process with SIGTERM, once the storm has used the cluster as it is.
+     *
+     * @param release absent for this version
+     */
+    void replace(ClusterProcess process, Optional<Path> release)
+            throws IOException, InterruptedException {
+        awaitCommands();
+        long begun = clock.now();
+        process.stop();
+        process.use(release);
+        process.launch();
+        process.await();
+        var fault =
+                StormCommand.of(Verb.FAULT, "", (Fault.F7 + " " + process.name()).split(" ", -1));
+        history.add(
+                new Event(begun, clock.now(), "nemesis", "nemesis", fault, Outcome.OK, List.of()));
+        acknowledged.drainPermits();
+    }
+
+    private void awaitCommands() throws InterruptedException {
+        assertTrue(acknowledged.tryAcquire(COMMANDS, 5, TimeUnit.MINUTES), "the storm hangs");
+    }
+
+    void endAndCheck() throws InterruptedException, ExecutionException {
+        awaitCommands();
+        end();
+        List<Event> events = run.get();
+        Verdict verdict = Checker.check(events, PUSH);
+        var report = new StormReport(events, verdict);
+        String text = report.summary() + report.details();
+        System.out.println(text);
+        assertEquals(0, verdict.total(), text);
+        assertEquals(List.of(), events.stream().filter(UpgradeStorm::isFailure).toList(), text);
+    }
+
+    void end() {
+        storm.end();
+    }
+
+    /** A command that the cluster should have answered with OK. */
+    private static boolean isFailure(Event event) {
+        return switch (event.outcome()) {
+            case OK -> false;
+            case NO -> !EXPECTED.contains(ErrorCodes.code(event));
+            case INFO -> !ErrorCodes.isAfterBye(event) && !ErrorCodes.hasNoGreeting(event);
+        };
+    }
+}

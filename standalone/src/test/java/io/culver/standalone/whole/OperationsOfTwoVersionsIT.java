@@ -1,0 +1,60 @@
+package io.culver.standalone.whole;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.node.account.AddAccounts;
+import io.culver.node.cluster.ShowCluster;
+import io.culver.standalone.administration.AdministrationClient;
+import io.culver.testkit.EarlierVersion;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** From 0.3 on, the command line of each version can command the server of the other. */
+@Proof(group = ProofGroup.COMMANDS, minutes = 2)
+class OperationsOfTwoVersionsIT {
+    @TempDir private Path folder;
+
+    @ParameterizedTest
+    @EnumSource(from = "THIRD")
+    void workOnOneStore(EarlierVersion version) throws IOException, InterruptedException {
+        Path data = folder.resolve("operations");
+        String port = "--port=" + CulverProcess.freePort();
+        String[] serve = {"serve", "--data=" + data, port, "--insecure-plaintext-login"};
+        try (var server = CulverProcess.startIn(version.checkout(), serve);
+                AdministrationClient client = AdministrationClient.open(data)) {
+            client.run(AddAccounts.of(new LoginName("ada"), Secret.of("first")));
+            assertTrue(client.run(new ShowCluster()).store().responds());
+            var _ = server.stop();
+        }
+        try (var _ = CulverProcess.start(serve)) {
+            assertEquals(List.of("ada"), runEarlier(version, data, "account", "list"));
+            runEarlier(version, data, "administrator", "add", "boss");
+            assertTrue(
+                    runEarlier(version, data, "cluster", "status")
+                            .contains("store embedded: responds"));
+        } // The earlier server skips the checksums of stored records.
+        try (var _ = CulverProcess.startIn(version.checkout(), serve)) {
+            assertTrue(
+                    runEarlier(version, data, "administrator", "list").getFirst().contains("boss"));
+        }
+    }
+
+    private static List<String> runEarlier(EarlierVersion version, Path data, String... command)
+            throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of(command));
+        words.add("--data=" + data);
+        return CulverProcess.runIn(version.checkout(), words.toArray(String[]::new))
+                .lines()
+                .toList();
+    }
+}
