@@ -43,7 +43,8 @@
   <properties>
     <!-- Most tests end before the optimizing compiler pays off: on two cores they take a fifth less time without it. -->
     <!-- .mvn/jvm.config does the same for Maven, which loads Error Prone anew for each compilation. -->
-    <culver.tests.jvm>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=200m</culver.tests.jvm>
+    <!-- Huge pages, a large space for classes and unverified bytecode save more. Servers that tests start still verify theirs. -->
+    <culver.tests.jvm>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=200m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</culver.tests.jvm>
     <!-- The quick tests run with Persian digits, at 12:45 or 13:45 from UTC, so that nothing comes to depend on the machine. -->
     <culver.tests.locale>-Duser.language=fa -Duser.country=IR -Duser.timezone=Pacific/Chatham</culver.tests.locale>
     <!-- Simulations run virtual threads on a scheduler of their own, and leave most of them unfinished. -->
@@ -963,9 +964,31 @@
           <artifactId>junit-jupiter</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-console</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
       <build>
         <plugins>
+          <!-- .ci/proof starts JUnit's launcher with this class path. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-class-path</id>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <phase>${culver.packages.phase}</phase>
+                <configuration>
+                  <outputFile>${project.build.directory}/test-class-path</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>

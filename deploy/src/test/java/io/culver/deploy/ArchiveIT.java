@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,7 +43,7 @@ class ArchiveIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.NEIGHBOURS, minutes = 4)
+    @Proof
     @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void startsFasterAfterATrainingRun() throws IOException, InterruptedException {
         Path home = unpacked();

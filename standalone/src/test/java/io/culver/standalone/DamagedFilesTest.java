@@ -16,7 +16,6 @@ import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -135,7 +134,7 @@ class DamagedFilesTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.CRASHES, minutes = 1)
+    @Proof
     void manyDamagedFilesAreHarmlessOrNamed() throws IOException {
         damage(
                 Integer.getInteger("damage.files", ProofSize.of(30, 200)),

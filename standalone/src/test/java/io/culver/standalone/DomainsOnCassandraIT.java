@@ -18,7 +18,6 @@ import io.culver.storage.StoreLayout;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.List;
@@ -29,7 +28,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes that share a keyspace. */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
+@Proof
 class DomainsOnCassandraIT {
     private static final DomainName DOMAIN = new DomainName("a.example");
 

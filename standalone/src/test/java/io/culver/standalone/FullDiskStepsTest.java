@@ -10,7 +10,6 @@ import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows "Full disk" in the manual on a volume of its own, which only root may mount. */
-@Proof(group = ProofGroup.NEIGHBOURS, minutes = 1)
+@Proof
 class FullDiskStepsTest {
     private static final int MEBIBYTE = 1 << 20;
     private static final int EXPUNGED = 20;

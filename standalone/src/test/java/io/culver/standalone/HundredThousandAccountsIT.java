@@ -1,11 +1,10 @@
 package io.culver.standalone;
 
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.proof.ProofSize;
 
 /** The same bounds hold with more accounts. */
-@Proof(group = ProofGroup.LARGE, minutes = 2)
+@Proof
 class HundredThousandAccountsIT extends ManyAccountsTest {
     @Override
     int accounts() {

@@ -16,7 +16,6 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.transfer.grpc.ServiceConnection;
 import io.culver.transfer.mail.ImportReport;
 import io.culver.transfer.mail.MailImport;
@@ -191,7 +190,7 @@ class ImportTest {
 
     /** The heap has room for a message of 100 MB, but not for two, nor for one of 240 MB. */
     @Test
-    @Proof(group = ProofGroup.LARGE, minutes = 2)
+    @Proof
     void needsALargeMessageOnceInMemoryAndSaysIfThatIsTooMuch() throws Exception {
         Path service = data.resolve("service");
         Path file = data.resolve("large.mbox");

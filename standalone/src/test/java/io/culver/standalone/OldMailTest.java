@@ -22,7 +22,6 @@ import io.culver.testkit.bucket.ObjectFault;
 import io.culver.testkit.bucket.S3Server;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -249,7 +248,7 @@ class OldMailTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.LARGE, minutes = 2)
+    @Proof
     void aBucketThatHangsDelaysNoNewMail() throws Exception {
         List<byte[]> all = IntStream.rangeClosed(1, 40).mapToObj(it -> mail(it, 300_000)).toList();
         try (BucketServer server = serve(Map.of());

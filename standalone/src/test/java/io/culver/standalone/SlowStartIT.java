@@ -10,7 +10,6 @@ import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node starts although a request to Cassandra times out in each phase of the start. */
-@Proof(group = ProofGroup.NODES, minutes = 1)
+@Proof
 class SlowStartIT {
     /** A frame of CQL's protocol 4 has version, flags, stream and opcode before its length. */
     private static final int BEFORE_LENGTH = 5;

@@ -21,7 +21,6 @@ import io.culver.testkit.cassandra.CommitLogSync;
 import io.culver.testkit.cassandra.NodeSetting;
 import io.culver.testkit.cassandra.OperatorPrograms;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -47,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * another cluster. What clients read there joins the storm's history, as if they had read it while
  * the backup was taken. {@code -Dbackups=N} sets their number.
  */
-@Proof(group = ProofGroup.MOVES, minutes = 6)
+@Proof
 class BackupStormIT {
     private static final int BACKUPS = Integer.getInteger("backups", ProofSize.of(2, 3));
     private static final int USERS = 6;

@@ -13,7 +13,6 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.Postfix;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.proof.ProofSize;
 import io.culver.transfer.mail.MailExport;
 import java.io.IOException;
@@ -38,7 +37,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Postfix delivers while mailbox nodes and Cassandra nodes are killed: each message arrives once,
  * and none is returned.
  */
-@Proof(group = ProofGroup.DELIVERY, minutes = 11)
+@Proof
 @Isolated // beside the clusters of StormIT, a killed Cassandra node takes minutes to start
 class DeliveryIT {
     private static final int MESSAGES =

@@ -7,7 +7,6 @@ import io.culver.perf.sites.SiteStorms;
 import io.culver.perf.sites.Sites;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -30,21 +29,21 @@ class SiteStormsIT {
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    @Proof(group = ProofGroup.SITES, minutes = 8)
+    @Proof
     void switchesToCassandraAndBackWithAKillInEachStep() {
         System.out.println(assertDoesNotThrow(() -> storms().planned(true)));
     }
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    @Proof(group = ProofGroup.STANDBY, minutes = 3)
+    @Proof
     void losesNothingWhileBothSitesServe() {
         System.out.println(assertDoesNotThrow(() -> storms().forced(false)));
     }
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    @Proof(group = ProofGroup.SITES, minutes = 6)
+    @Proof
     void losesNothingWhileTwoClustersServe() {
         System.out.println(assertDoesNotThrow(() -> storms().forced(true)));
     }

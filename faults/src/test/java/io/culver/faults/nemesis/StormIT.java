@@ -11,7 +11,6 @@ import io.culver.faults.invariant.Verdict;
 import io.culver.faults.storm.StormSetting;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.proof.ProofSize;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +49,7 @@ class StormIT {
 
     /** After F6, all acknowledged changes are read by processes that have only the store. */
     @Test
-    @Proof(group = ProofGroup.RING, minutes = 5)
+    @Proof
     void nothingIsViolatedWhenNodesArePausedAndKilled() throws Exception {
         storm(
                 new ClusterSetting(1, 2, 1, 2, false),
@@ -61,7 +60,7 @@ class StormIT {
 
     /** Each step fails unless Cassandra reports its effect while changes are acknowledged. */
     @Test
-    @Proof(group = ProofGroup.RING, minutes = 10)
+    @Proof
     void nothingIsViolatedWhenCassandraNodesJoinAreReplacedRepairedAndLeave() throws Exception {
         storm(
                 ClusterSetting.SMALL,
@@ -71,7 +70,7 @@ class StormIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.STORMS, minutes = 2)
+    @Proof
     void nothingIsViolatedWhenTheOnlyProcessIsKilledAndRestarted() throws Exception {
         storm(
                 ClusterSetting.EMBEDDED,
@@ -81,7 +80,7 @@ class StormIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.STORMS, minutes = 3)
+    @Proof
     void nothingIsViolatedLostOrLeftWhenBucketsFail() throws Exception {
         storm(
                 ClusterSetting.EMBEDDED,
@@ -91,7 +90,7 @@ class StormIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.STORMS, minutes = 2)
+    @Proof
     void nothingIsViolatedByPowerCutsOrADamagedLog() throws Exception {
         String obstacle = Fault.F43.obstacle(ClusterSetting.EMBEDDED);
         assumeTrue(obstacle.isEmpty(), obstacle);
@@ -105,7 +104,7 @@ class StormIT {
 
     /** That version starts without what follows the damage, and gives its UIDs again. */
     @Test
-    @Proof(group = ProofGroup.STORMS, minutes = 3)
+    @Proof
     void theCheckerFindsWhatTheOldestVersionLosesByADamagedLog() throws Exception {
         List<Event> events =
                 history(

@@ -2,9 +2,8 @@ package io.culver.faults.nemesis;
 
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 
-@Proof(group = ProofGroup.ALWAYS, minutes = 7)
+@Proof
 class UpgradeFrom05IT extends UpgradeJourney {
     UpgradeFrom05IT() {
         super(EarlierVersion.FIFTH);

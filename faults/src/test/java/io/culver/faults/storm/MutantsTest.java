@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Proves that the checker finds faults: each {@link Mutant} must be reported as a violation of one
  * of its invariants. {@code -Dmutants=TEXT} runs only those whose names contain the text.
  */
-@Proof(group = ProofGroup.STORMS, minutes = 4)
+@Proof
 @Execution(ExecutionMode.CONCURRENT) // they mostly wait
 class MutantsTest {
     private static final int OPERATIONS = 300;

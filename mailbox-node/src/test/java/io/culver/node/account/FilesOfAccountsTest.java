@@ -17,7 +17,6 @@ import io.culver.node.api.RecordJson;
 import io.culver.node.api.StoredFile;
 import io.culver.node.grpc.OperationsClient;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -92,7 +91,7 @@ class FilesOfAccountsTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.LARGE, minutes = 2)
+    @Proof
     void addsAllButThreeWrongLinesInFiftyThousand() throws IOException {
         StoredFile file = lines(50_000);
 
@@ -272,7 +271,7 @@ class FilesOfAccountsTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.LARGE, minutes = 2)
+    @Proof
     void continuesBeyondTheNamesAndDomainsThatItRemembers() throws IOException {
         int count = AccountFileLimits.REMEMBERED / 50 + 200;
         int domains = AccountFileLimits.REMEMBERED + 2;

@@ -19,7 +19,6 @@ import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.feed.EventLimits;
 import io.culver.testkit.ManualClock;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -184,7 +183,7 @@ class FollowEventsTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.PAST, minutes = 2)
+    @Proof
     void aStreamFindsTheChangesOfOtherNodesAndGivesSignsOfLife() throws Exception {
         try (var other = new EventNode(store, clock);
                 var follower = new Follower(other, "panel", "")) {
@@ -195,7 +194,7 @@ class FollowEventsTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.PAST, minutes = 2)
+    @Proof
     void aStreamWaitsForConfirmations() throws Exception {
         for (int i = 0; i <= EventLimits.UNCONFIRMED_ACCOUNTS; i++) {
             node.deliver(node.add("user" + i), "one");

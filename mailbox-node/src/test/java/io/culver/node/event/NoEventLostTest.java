@@ -13,7 +13,6 @@ import io.culver.storage.embedded.EmbeddedConfig;
 import io.culver.testkit.ManualClock;
 import io.culver.testkit.net.WebhookServer;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,7 +93,7 @@ class NoEventLostTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.STORMS, minutes = 1)
+    @Proof
     void noneOfManyEventsIsLost() throws Exception {
         run(ProofSize.of(30, 100), ProofSize.of(2, 5));
     }

@@ -36,7 +36,6 @@ import io.culver.testkit.CountedCalls;
 import io.culver.testkit.ManualClock;
 import io.culver.testkit.net.WebhookServer;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -304,7 +303,7 @@ class ReceiversTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.LARGE, minutes = 2)
+    @Proof
     void accountsThatFindNoRoomInMemoryAreListedLater() throws Exception {
         int count = ReceiverLimits.WAITING_ACCOUNTS + 100;
         var _ = node.addCalled("panel", "", server);

@@ -7,7 +7,6 @@ import ch.qos.logback.classic.Logger;
 import io.culver.node.objects.ObjectSimulation.Mutant;
 import io.culver.testkit.bucket.ObjectFault;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -96,7 +95,7 @@ class ObjectSimulationTest {
         return events;
     }
 
-    @Proof(group = ProofGroup.CRASHES, minutes = 1)
+    @Proof
     @ParameterizedTest
     @CsvSource({
         "VERIFIED_AT_ONCE, mail is lost",

@@ -13,7 +13,6 @@ import io.culver.node.past.timeline.MissingMail;
 import io.culver.node.past.undo.Program;
 import io.culver.node.past.undo.UndoChanges;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +21,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** An account with a million messages, and the bounds that only so many reach. */
-@Proof(group = ProofGroup.PAST, minutes = 2)
+@Proof
 class LargePastIT {
     private static final int MESSAGES = 1_000_000;
     private static final AccountId ACCOUNT = PastRig.ACCOUNT;

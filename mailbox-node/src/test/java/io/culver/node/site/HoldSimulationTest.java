@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -18,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code -Dsites.first=N -Dsites.seeds=N} runs other seeds. */
 @Timeout(value = 2, unit = TimeUnit.HOURS)
-@Proof(group = ProofGroup.HOLDS, minutes = 2)
+@Proof
 class HoldSimulationTest {
     @TempDir Path folder;
 

@@ -27,7 +27,6 @@ import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.standby.SiteErasure;
 import io.culver.node.site.store.HoldRows;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -283,7 +282,7 @@ class ShippedHoldsTest {
 
     /** Each life leaves an archive that cannot be merged. */
     @Test
-    @Proof(group = ProofGroup.HOLDS, minutes = 2)
+    @Proof
     @Timeout(600)
     void copiesAndFollowsTwoThousandArchivesBeforeItHasTheRow() {
         var _ = pair.primary.hold("ada");

@@ -43,7 +43,6 @@ import io.culver.node.site.store.LeftOut;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.ManualClock;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -220,7 +219,7 @@ class StandbyRulesTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.STANDBY, minutes = 3)
+    @Proof
     void dropsNoHistoryForAFlood() {
         Instant before = clock.instant();
         advance(Duration.ofSeconds(1));

@@ -12,7 +12,6 @@ import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.cassandra.CommitLogSync;
 import io.culver.testkit.cassandra.NodeSetting;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A keyspace with half of its replicas in a data centre that cannot be reached. */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
+@Proof
 @Execution(ExecutionMode.CONCURRENT) // mostly waits for its own node to start
 class CutOffDataCentreIT {
     /** The second octet of a node's address is the name of its data centre. */

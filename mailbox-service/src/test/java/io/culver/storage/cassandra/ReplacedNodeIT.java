@@ -14,7 +14,6 @@ import io.culver.testkit.cassandra.CommitLogSync;
 import io.culver.testkit.cassandra.NodeSetting;
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * The replacement of a dead node gets its requests, even if the driver hears only that it was
  * added.
  */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 1)
+@Proof
 @Execution(ExecutionMode.CONCURRENT) // mostly waits
 class ReplacedNodeIT {
     private final List<String> addresses = List.of("127.0.0.2", "127.0.0.3");

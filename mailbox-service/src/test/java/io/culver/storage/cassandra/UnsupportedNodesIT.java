@@ -8,7 +8,6 @@ import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.cassandra.CommitLogSync;
 import io.culver.testkit.cassandra.NodeSetting;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A Cassandra node with Paxos v1 that comes up after the others were checked. */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
+@Proof
 @Execution(ExecutionMode.CONCURRENT) // mostly waits for its own nodes to start
 class UnsupportedNodesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

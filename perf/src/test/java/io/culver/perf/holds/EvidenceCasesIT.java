@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.culver.perf.server.CulverBuild;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EvidenceCasesIT {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    @Proof(group = ProofGroup.HOLDS, minutes = 1)
+    @Proof
     void searchesExactlyAndExportsDespiteTwoKills(@TempDir Path folder) throws IOException {
         try (var cases =
                 new EvidenceCases(CulverBuild.ofClassPath(), folder, EvidenceCases.SMALL)) {

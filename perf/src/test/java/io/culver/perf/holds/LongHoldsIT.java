@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.culver.perf.server.CulverBuild;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Small runs of two cases of {@code perf/holds}, which throw if history is lost. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Proof(group = ProofGroup.HOLDS, minutes = 1)
+@Proof
 class LongHoldsIT {
     @Test
     void keepsAYear() {

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.storage.cassandra.ClusterSurvey;
 import io.culver.testkit.cassandra.OperatorPrograms;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Other users of the machine cannot read the mail of a backup while an account is packed. */
-@Proof(group = ProofGroup.BACKUPS, minutes = 2)
+@Proof
 class TemporaryCassandraIT {
     @TempDir private Path folder;
 

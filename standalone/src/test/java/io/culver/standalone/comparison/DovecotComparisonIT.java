@@ -9,7 +9,6 @@ import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.transfer.mailfile.FoundFolder;
 import io.culver.transfer.mailfile.FoundMessage;
 import io.culver.transfer.mailfile.MailSource;
@@ -43,7 +42,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  *
  * <p>{@code -Dculver.comparison.mail=DIRECTORY} also compares all mail files in a directory.
  */
-@Proof(group = ProofGroup.CLIENTS, minutes = 2)
+@Proof
 @Execution(ExecutionMode.CONCURRENT)
 class DovecotComparisonIT {
     private static final String DIRECTORY = "culver.comparison.mail";

@@ -12,7 +12,6 @@ import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.SelfSignedCertificate;
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dconsole.pictures=true} it writes the manual's pictures.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Proof(group = ProofGroup.CONSOLE, minutes = 6)
+@Proof
 class ConsoleIT {
     private static final int SKIPPED = 77;
     private static final long MINUTES_MAX = 10;

@@ -2,11 +2,10 @@ package io.culver.standalone.erasure;
 
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.util.Map;
 
 /** An expunged message in the rows of Cassandra. Its SSTables are left to the operator. */
-@Proof(group = ProofGroup.PAST, minutes = 2)
+@Proof
 class ExpungedMessageOnCassandraIT extends ExpungedMessageContract {
     private static final String KEYSPACE = "expunged";
 

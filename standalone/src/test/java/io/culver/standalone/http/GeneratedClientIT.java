@@ -3,7 +3,6 @@ package io.culver.standalone.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client from OpenAPI Generator. The script fetches the generator and Python's packages. */
-@Proof(group = ProofGroup.HTTP, minutes = 2)
+@Proof
 class GeneratedClientIT {
     @Test
     void addsAnAccountSetsItsQuotaAndRestoresAMailbox(@TempDir Path folder)

@@ -8,7 +8,6 @@ import io.culver.standalone.server.SelfSignedCertificate;
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.net.SmtpSink;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +36,7 @@ import rs.ltt.jmap.mua.cache.InMemoryCache;
  * Others' libraries log in, list and read INBOX, flag its message, and send a reply. So does
  * mujmap, a finished program. The tests fetch what they need.
  */
-@Proof(group = ProofGroup.JMAP, minutes = 3)
+@Proof
 class JmapClientsIT extends JmapFixture {
     private final int port = ReservedPort.next();
     private SmtpSink relay;

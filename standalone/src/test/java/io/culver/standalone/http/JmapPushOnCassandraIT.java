@@ -15,7 +15,6 @@ import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /**
  * A guest gets the pushes of shared accounts, whichever mailbox nodes they and these accounts have.
  */
-@Proof(group = ProofGroup.JMAP, minutes = 2)
+@Proof
 @Isolated("changes the certificates that the process trusts")
 @Timeout(600)
 class JmapPushOnCassandraIT {

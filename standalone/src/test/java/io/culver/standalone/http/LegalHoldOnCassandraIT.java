@@ -25,7 +25,6 @@ import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.net.SmtpSink;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.micrometer.core.instrument.Counter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * bucket.
  */
 @Timeout(900)
-@Proof(group = ProofGroup.HOLDS, minutes = 4)
+@Proof
 class LegalHoldOnCassandraIT {
     private static final String SOUTH = "south";
     private static final String NORTH = "north";

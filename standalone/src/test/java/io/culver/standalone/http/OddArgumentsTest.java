@@ -10,7 +10,6 @@ import io.culver.standalone.StoreKeys;
 import io.culver.standalone.http.ServedApi.Answer;
 import io.culver.standalone.server.LoggedLines;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -28,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each argument of each route in turn has a value that no program would send on purpose. */
-@Proof(group = ProofGroup.HTTP, minutes = 2)
+@Proof
 class OddArgumentsTest {
     private static final List<Object> TEXTS =
             List.of("", "a\0\r\n\ud800", "9".repeat(18), "\u4e00".repeat(1500));

@@ -7,7 +7,6 @@ import io.culver.node.access.AddAdministrator;
 import io.culver.node.api.Right;
 import io.culver.node.api.TextForms;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Schemathesis makes requests from the OpenAPI file, with a fixed seed. The script fetches it. */
-@Proof(group = ProofGroup.HTTP, minutes = 7)
+@Proof
 class SchemathesisIT {
     @Test
     void nothingFailsAndWhatTheFileAllowsIsNotRefusedForItsForm(@TempDir Path folder)

@@ -3,11 +3,10 @@ package io.culver.standalone.http;
 import io.culver.standalone.erasure.Traces;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.util.Map;
 
 /** A whole account in the rows of Cassandra. Its SSTables are left to the operator. */
-@Proof(group = ProofGroup.MOVES, minutes = 4)
+@Proof
 class WholeAccountOnCassandraIT extends WholeAccountContract {
     @Override
     Map<String, Object> storeSettings(String site) {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.nio.file.Files;
@@ -34,7 +33,7 @@ class HoldMutantsTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.HOLDS, minutes = 1)
+    @Proof
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void eachIsCaught(@TempDir Path folder) throws IOException, InterruptedException {
         List<HoldMutant> mutants =

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +41,7 @@ class HoldSimulationTest {
 
     /** A step that is always refused would prove nothing. */
     @Test
-    @Proof(group = ProofGroup.HOLDS, minutes = 1)
+    @Proof
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void takesEachStep(@TempDir Path folder) throws IOException {
         Set<Step> left = EnumSet.complementOf(EnumSet.copyOf(HoldSimulation.LEFT_OUT));
@@ -59,7 +58,7 @@ class HoldSimulationTest {
     }
 
     /** Otherwise the failure of a mutant would show nothing. */
-    @Proof(group = ProofGroup.HOLDS, minutes = 1)
+    @Proof
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     @ParameterizedTest
     @EnumSource

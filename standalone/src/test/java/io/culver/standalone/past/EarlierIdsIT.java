@@ -18,7 +18,6 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -36,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The ids that version 0.4 has printed for rows, results and losses mean the same after an upgrade.
  */
-@Proof(group = ProofGroup.PAST, minutes = 1)
+@Proof
 class EarlierIdsIT {
     private static final LoginName ADA = new LoginName("ada");
 

@@ -6,14 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** An account moves to an earlier release, and back. */
-@Proof(group = ProofGroup.MOVES, minutes = 2)
+@Proof
 class MoveBetweenVersionsIT {
     @ParameterizedTest
     @EnumSource(from = "FOURTH")

@@ -13,7 +13,6 @@ import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * An earlier version serves a store while it has its rows, refuses it without them, and serves it
  * again after a return.
  */
-@Proof(group = ProofGroup.COMMANDS, minutes = 10)
+@Proof
 class PastVersionsAndBucketsIT {
     private static final List<byte[]> MAIL =
             IntStream.of(10, 20_000, 300_000)

@@ -11,7 +11,6 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two sites of the last release are upgraded as the manual says: the standby first. */
-@Proof(group = ProofGroup.STANDBY, minutes = 5)
+@Proof
 class StandbyUpgradeIT {
     @Test
     void theStandbyFollowsThroughoutAndThenTakesOver(@TempDir Path folder) throws Exception {

@@ -11,7 +11,6 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.grpc.Server;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -91,7 +90,7 @@ class MtaClusterTest {
 
     /** Each call waits for a node, and is repeated. */
     @Test
-    @Proof(group = ProofGroup.NEIGHBOURS, minutes = 2)
+    @Proof
     void defersWhileNoNodeRuns() throws IOException {
         assertDefers(start(ProcessRole.LMTP, Map.of()));
     }

@@ -33,7 +33,6 @@ import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
@@ -79,7 +78,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three front ends, two mailbox nodes, a search node, and Cassandra with password and TLS. An
  * attacker with the certificate of a front end reaches only accounts that are logged in there.
  */
-@Proof(group = ProofGroup.JMAP, minutes = 2)
+@Proof
 class StolenFrontEndIT {
     /** The methods that front ends may call without a grant. */
     private static final Set<String> LOGINS =

@@ -23,7 +23,6 @@ import io.culver.testkit.cassandra.NodeSetting;
 import io.culver.testkit.cassandra.OperatorPrograms;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
@@ -51,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Follows the part of docs/operating/backup.md for clusters word for word, and with bad input.
  * Three accounts have their mail in a bucket, and one of them is erased under legal hold.
  */
-@Proof(group = ProofGroup.BACKUPS, minutes = 11)
+@Proof
 class CassandraBackupIT {
     private static final List<String> LOGINS = List.of("ada", "bob", "cy", "dee", "eve", "fay");
     private static final List<String> MAILBOXES = List.of("INBOX", "Archive");

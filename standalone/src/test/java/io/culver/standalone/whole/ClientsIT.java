@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.culver.standalone.Culver;
 import io.culver.standalone.server.SelfSignedCertificate;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +39,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1) // takes longest
-@Proof(group = ProofGroup.CLIENTS, minutes = 7)
+@Proof
 class ClientsIT {
     private static final Path SCRIPTS = Path.of("src/test/clients").toAbsolutePath();
     private static final long MINUTES_MAX = 4;

@@ -12,7 +12,6 @@ import io.culver.testkit.imap.Response;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.imap.RunningIdle;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.proof.ProofSize;
 import io.culver.testkit.transcript.CoveringTranscripts;
 import java.io.IOException;
@@ -42,7 +41,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** IMAP clients on a cluster with two front ends, two mailbox nodes and Cassandra. */
-@Proof(group = ProofGroup.ALWAYS, minutes = 5)
+@Proof
 class ClusterIT {
     private static final byte[] MESSAGE =
             "Subject: hello\r\n\r\nwords to find\r\n".getBytes(StandardCharsets.US_ASCII);

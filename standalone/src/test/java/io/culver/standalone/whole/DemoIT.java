@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -99,7 +98,7 @@ class DemoIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.NEIGHBOURS, minutes = 2)
+    @Proof
     void printsTheSamePasswordWithTheSameData(@TempDir Path data)
             throws IOException, InterruptedException {
         String first = passwordLine(data);

@@ -11,7 +11,6 @@ import io.culver.testkit.cassandra.OperatorPrograms;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -24,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An earlier version stores mail in Cassandra and takes a backup. This version restores it. */
-@Proof(group = ProofGroup.OLDBACKUPS, minutes = 11)
+@Proof
 class EarlierBackupIT {
     private final int port = CulverProcess.freePort();
     @TempDir private Path folder;

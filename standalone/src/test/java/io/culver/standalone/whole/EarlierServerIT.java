@@ -11,7 +11,6 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.command.ErrorText;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A server before 0.3 runs no operations, and the command line says so. */
-@Proof(group = ProofGroup.OLDEST, minutes = 1)
+@Proof
 class EarlierServerIT {
     @TempDir private Path folder;
 

@@ -19,7 +19,6 @@ import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.WebhookServer;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mailbox nodes are killed while events wait. Each message must be reported, in their order. */
-@Proof(group = ProofGroup.NODES, minutes = 6)
+@Proof
 class EventsIT {
     private static final int APPENDED_AT_ONCE = 100;
     private static final String SETTING = "http: {private-targets: 127.0.0.1}";

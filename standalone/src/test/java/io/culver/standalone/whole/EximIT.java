@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +37,7 @@ class EximIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.NEIGHBOURS, minutes = 1)
+    @Proof
     void namesItsClients() throws IOException, InterruptedException {
         try (var _ = exim();
                 Backend backend = culver()) {

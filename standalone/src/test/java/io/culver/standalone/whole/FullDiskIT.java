@@ -12,7 +12,6 @@ import io.culver.testkit.imap.Response;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -38,7 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * A full disk: acknowledged messages stay, others are refused with a clear answer, and the server
  * continues when there is room again. Mounts a small file system, which only root may do.
  */
-@Proof(group = ProofGroup.CRASHES, minutes = 2)
+@Proof
 @Execution(ExecutionMode.CONCURRENT)
 class FullDiskIT {
     private static final int DISK_MEBIBYTES = 160;

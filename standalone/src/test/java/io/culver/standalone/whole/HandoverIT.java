@@ -8,7 +8,6 @@ import io.culver.model.Secret;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Mailbox nodes join and stop under load, as processes on Cassandra. The load pauses while a
  * process starts, which it would starve on a small machine.
  */
-@Proof(group = ProofGroup.NODES, minutes = 2)
+@Proof
 class HandoverIT {
     private static final List<String> ACCOUNTS =
             IntStream.range(0, 12).mapToObj(i -> "user" + i).toList();

@@ -11,7 +11,6 @@ import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,7 +36,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * round starts the node with an empty disk, so that it restores the index from its copy in the
  * mailbox service. {@code -Dsearch.kills=100} sets the number of kills. Fault F3, invariant I18.
  */
-@Proof(group = ProofGroup.CRASHES, minutes = 2)
+@Proof
 @Execution(ExecutionMode.CONCURRENT)
 class KillSearchIT {
     private static final int KILLS = Integer.getInteger("search.kills", 3);

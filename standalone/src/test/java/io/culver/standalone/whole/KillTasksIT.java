@@ -15,7 +15,6 @@ import io.culver.node.transfer.Imported;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.transfer.grpc.AccountMail;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Interrupts a node in the middle of an import. Afterwards each message is there once. */
-@Proof(group = ProofGroup.CRASHES, minutes = 4)
+@Proof
 class KillTasksIT {
     private static final LoginName ACCOUNT = new LoginName(CulverProcess.ACCOUNT);
 

@@ -9,7 +9,6 @@ import io.culver.standalone.server.CertificateAuthority;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Wrong passwords are delayed in clusters whose processes run different versions. */
-@Proof(group = ProofGroup.MIXED, minutes = 9)
+@Proof
 @Timeout(600)
 class MixedLoginsIT {
     private static final String FAILED = "NO [AUTHENTICATIONFAILED]";

@@ -16,7 +16,6 @@ import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.LookupClient;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An MTA's questions and restricted app passwords, with a mailbox node of version 0.2. */
-@Proof(group = ProofGroup.MIXED, minutes = 6)
+@Proof
 @Timeout(900)
 class MixedSendersIT {
     @TempDir private Path folder;

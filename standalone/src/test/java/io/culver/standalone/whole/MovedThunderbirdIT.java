@@ -7,7 +7,6 @@ import io.culver.standalone.Culver;
 import io.culver.standalone.server.SelfSignedCertificate;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.proof.ProofSize;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * docs/moving-in/between-culvers.md} describes it. Thunderbird goes on with the new server, and
  * loads only new mail.
  */
-@Proof(group = ProofGroup.CLIENTS, minutes = 2)
+@Proof
 class MovedThunderbirdIT {
     private static final int MESSAGES =
             Integer.getInteger("moved.messages", ProofSize.of(200, 2_000));

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * A front end finds new nodes behind a DNS name, even if Java's security settings cache addresses
  * for ever.
  */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
+@Proof
 @Execution(ExecutionMode.CONCURRENT) // mostly waits
 class NameLookupsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -6,7 +6,6 @@ import io.culver.standalone.Culver;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * What an earlier node would misread is refused while it runs. Each node has a store of its own.
  */
-@Proof(group = ProofGroup.OLDEST, minutes = 13)
+@Proof
 @Timeout(900)
 class OldestVersionIT {
     @TempDir private Path folder;

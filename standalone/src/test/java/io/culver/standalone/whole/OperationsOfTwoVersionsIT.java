@@ -10,7 +10,6 @@ import io.culver.node.cluster.ShowCluster;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** From 0.3 on, the command line of each version can command the server of the other. */
-@Proof(group = ProofGroup.COMMANDS, minutes = 2)
+@Proof
 class OperationsOfTwoVersionsIT {
     @TempDir private Path folder;
 

@@ -9,7 +9,6 @@ import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Real programs in front of Culver, with the configurations of {@code docs/operating/running.md}.
  */
-@Proof(group = ProofGroup.NEIGHBOURS, minutes = 2)
+@Proof
 @Timeout(300)
 class ProgramsInFrontIT {
     private static final Path ROUNDCUBE = Path.of("/var/lib/roundcube");

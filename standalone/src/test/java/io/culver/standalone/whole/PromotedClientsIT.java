@@ -8,7 +8,6 @@ import io.culver.standalone.server.SelfSignedCertificate;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Thunderbird, mbsync and getmail across a forced promotion that loses the last mail, and across
  * its rescue.
  */
-@Proof(group = ProofGroup.STANDBY, minutes = 3)
+@Proof
 class PromotedClientsIT {
     private static final int OLD = 30;
     private static final int SKIPPED = 77;

@@ -11,7 +11,6 @@ import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.imap.RunningIdle;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -40,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Faults F2, F7, F21, F37.
  */
-@Proof(group = ProofGroup.NODES, minutes = 2)
+@Proof
 class RoutingIT {
     private static final List<String> ACCOUNTS =
             IntStream.range(0, 8).mapToObj(i -> "user" + i).toList();

@@ -11,7 +11,6 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.net.URI;
@@ -39,7 +38,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * stopped, and while the node that took over is killed. Every answer must be complete, and none may
  * take long. Fault F3, invariant I18.
  */
-@Proof(group = ProofGroup.CRASHES, minutes = 2)
+@Proof
 @Execution(ExecutionMode.CONCURRENT)
 class SearchNodesIT {
     private static final int NODES = 3;

@@ -24,7 +24,6 @@ import io.culver.testkit.net.Postfix;
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.net.SmtpSink;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -258,7 +257,7 @@ class SendingIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.NEIGHBOURS, minutes = 2)
+    @Proof
     void aThousandWrongPasswordsAreHeldBackAndTheUserIsNot() throws Exception {
         String user = "alan@example.org";
         page.addAccount(user);
@@ -302,7 +301,7 @@ class SendingIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
+    @Proof
     void thunderbirdSends() throws IOException, InterruptedException {
         ImapFrontend imap = culver.frontend().orElseThrow();
         var runner =

@@ -13,7 +13,6 @@ import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A command at one mailbox node has the other one work on its own accounts. */
-@Proof(group = ProofGroup.NODES, minutes = 3)
+@Proof
 class SharedWorkIT {
     private static final int ACCOUNTS = 24;
     private static final byte[] MESSAGE =

@@ -9,7 +9,6 @@ import io.culver.testkit.net.FakeRspamd;
 import io.culver.testkit.net.FakeRspamd.Call;
 import io.culver.testkit.net.FakeRspamd.Reply;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,13 +48,13 @@ class SpamLearningIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.DELIVERY, minutes = 2)
+    @Proof
     void eachOfManyMessagesIsLearned() throws Exception {
         moveThereAndBack(ProofSize.of(1_000, 10_000), 3);
     }
 
     @Test
-    @Proof(group = ProofGroup.DELIVERY, minutes = 2)
+    @Proof
     void anotherNodeSendsTheLessonsOfOneThatIsKilled() throws Exception {
         int count = 1_000;
         List<Integer> ports = List.of(CulverProcess.freePort(), CulverProcess.freePort());

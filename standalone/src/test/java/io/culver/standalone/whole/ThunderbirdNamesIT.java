@@ -8,7 +8,6 @@ import io.culver.standalone.Culver;
 import io.culver.standalone.server.SelfSignedCertificate;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Thunderbird knows an account below {@code INBOX.} from a server without UTF8=ACCEPT. Then a
  * server with the standard settings has it, where only the account has that form.
  */
-@Proof(group = ProofGroup.CLIENTS, minutes = 2)
+@Proof
 class ThunderbirdNamesIT {
     private static final int SKIPPED = 77;
 

@@ -11,7 +11,6 @@ import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /**
  * A node has the right configuration, and keeps acknowledged writes after a stop and after SIGKILL.
  */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
+@Proof
 final class CassandraNodeIT {
     private static CassandraNode node;
 

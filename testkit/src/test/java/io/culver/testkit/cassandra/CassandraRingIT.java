@@ -9,13 +9,12 @@ import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofGroup;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A cluster of three nodes still executes conditional writes after one node was killed. */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
+@Proof
 final class CassandraRingIT {
 
     @Test

@@ -1,0 +1,105 @@
+# Which proofs a run takes, and what became of them. Sourced by .ci/run, in the root of the checkout.
+
+# The plan has the lines of .ci/shards that this run takes. Each proof has a directory beside it, which .ci/proof fills.
+results=target/reports/proofs
+plan=$results/plan
+
+without_comments() {
+    grep -v -e '^#' -e '^$' "$1"
+}
+
+shards() {
+    without_comments .ci/shards | awk '!seen[$1]++ { print $1 }'
+}
+
+# proofs_of NAME...: prints the lines of these shards or classes.
+proofs_of() {
+    without_comments .ci/shards | awk -v names=" $* " '
+        { short = $4; sub(/.*\./, "", short) }
+        index(names, " " $1 " ") || index(names, " " $4 " ") || index(names, " " short " ")'
+}
+
+# Prints the shard that has waited longest, which is the first in .ci/passed. A machine for CI cannot commit that file,
+# so the turn also moves on with each day between its last commit and the tested one.
+turn() {
+    local queue recorded days=0
+    mapfile -t queue < <(without_comments .ci/passed | awk '$1 != "always" { print $1 }')
+    recorded=$(git log -1 --format=%ct -- .ci/passed)
+    if [[ -n $recorded ]] && git diff --quiet HEAD -- .ci/passed; then
+        days=$((($(git log -1 --format=%ct) - recorded) / 86400))
+    fi
+    echo "${queue[days % ${#queue[@]}]}"
+}
+
+# Prints the commit that the working tree equals, or else "changed".
+tested_commit() {
+    if [[ -n $(git status --porcelain -- . ':!.ci/passed') ]]; then
+        echo changed
+    else
+        git rev-parse --short=8 HEAD
+    fi
+}
+
+# plan_proofs NAME...: shard by shard, so that an interrupted run has completed some, and no two rings of Cassandra
+# nodes meet. The longest proofs of a shard come first, so that no lane is left with one at the end.
+plan_proofs() {
+    mkdir -p "$results"
+    proofs_of "$@" | sort -s -k1,1n -k2,2nr >"$plan"
+}
+
+# Prints the module and class of each planned proof that has not passed.
+unproved() {
+    local module class
+    while read -r _ _ module class; do
+        [[ -f $results/$class/passed ]] || echo "$module $class"
+    done <"$plan"
+}
+
+# run_proofs COMMIT: two at a time, as a proof seldom keeps two cores busy. Continues after a failure.
+run_proofs() {
+    unproved | CULVER_CI_COMMIT=$1 xargs -r -n 2 -P "${CULVER_CI_LANES:-2}" .ci/proof
+}
+
+# commits_of SHARD: prints the commits on which its proofs have passed; after a resumption these can be several. Fails
+# if one has not passed, or only with uncommitted changes.
+commits_of() {
+    local class commit commits=()
+    while read -r _ _ _ class; do
+        [[ -f $results/$class/passed ]] && read -r commit _ <"$results/$class/passed" || return 1
+        [[ $commit != changed ]] || return 1
+        [[ " ${commits[*]} " == *" $commit "* ]] || commits+=("$commit")
+    done < <(proofs_of "$1")
+    echo "${commits[*]}"
+}
+
+# Moves each shard that has passed to the end of .ci/passed.
+record_passed_shards() {
+    local shard commits
+    for shard in $(shards); do
+        if commits=$(commits_of "$shard"); then
+            sed "/^$shard /d" .ci/passed >"$results/queue"
+            echo "$shard $commits" >>"$results/queue"
+            mv "$results/queue" .ci/passed
+            echo "Shard $shard has passed on $commits; commit .ci/passed"
+        fi
+    done
+}
+
+# Names what is left to do: proofs that have not passed, and times in .ci/shards that are outdated.
+report_proofs() {
+    local shard expected class commit seconds unfinished=0 is_changed=
+    while read -r shard expected _ class; do
+        if [[ -f $results/$class/passed ]]; then
+            read -r commit seconds <"$results/$class/passed"
+            [[ $commit != changed ]] || is_changed=yes
+            ((seconds < 2 * expected + 30)) || echo "$class took $seconds s, but .ci/shards expects $expected"
+        elif [[ -f $results/$class/failed ]]; then
+            echo "FAILED in shard $shard: $results/$class/log"
+        else
+            unfinished=$((unfinished + 1))
+        fi
+    done <"$plan"
+    [[ -z $is_changed ]] || echo 'Proofs that ran with uncommitted changes do not count for .ci/passed'
+    ((unfinished == 0)) || echo "Proofs that have not run to their end: $unfinished"
+    [[ -z $(unproved) ]] || echo 'To run the proofs that have not passed: .ci/run resume'
+}

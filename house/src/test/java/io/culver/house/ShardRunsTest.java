@@ -1,0 +1,140 @@
+package io.culver.house;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script {@code .ci/run}, in a repository of its own whose proofs are scripts. */
+@Tag("slow")
+class ShardRunsTest {
+    private static final String COMMIT =
+            "git add -A && git -c user.name=t -c user.email=t@example.org commit -qm change";
+
+    /** Notes its class, and passes unless a file has the name of that. */
+    private static final String PROOF =
+            """
+            #!/bin/sh
+            echo "$2" >>target/ran
+            mkdir -p "target/reports/proofs/$2"
+            [ ! -f "$2" ] && echo "$CULVER_CI_COMMIT 1" >"target/reports/proofs/$2/passed"
+            """;
+
+    @TempDir private Path checkout;
+
+    @BeforeEach
+    void checkOut() throws IOException, InterruptedException {
+        write(
+                ".ci/shards",
+                "always 1 m p.Always\n1 5 m p.Short\n1 9 m p.Long\n2 1 m p.Two\n3 1 m p.Three");
+        write(".ci/passed", "always never\n1 never\n2 never\n3 never");
+        write(".ci/proof", PROOF);
+        write(".gitignore", "target");
+        for (String name : List.of(".ci/programs.sh", ".mvn/jdk.sh", "mvnw")) {
+            write(name, "#!/bin/sh");
+        }
+        for (String name : List.of(".ci/run", ".ci/shards.sh")) {
+            write(name, Files.readString(SourceTree.here().root().resolve(name)));
+        }
+        shell(0, "chmod +x mvnw .ci/run .ci/proof && git init -q && " + COMMIT);
+    }
+
+    @Test
+    void aShardThatPassesGoesToTheEndOfTheQueue() throws IOException, InterruptedException {
+        for (String expected : List.of("1", "2", "3", "1")) {
+            assertEquals(expected, turn());
+            shell(0, ".ci/run " + expected);
+        }
+        assertEquals("1 " + head(), passed().getLast());
+    }
+
+    @Test
+    void theTurnMovesOnIfNobodyCommitsTheResults() throws IOException, InterruptedException {
+        long first = Long.parseLong(shell(0, "git log -1 --format=%ct").getFirst());
+        List<String> turns = new ArrayList<>();
+        for (int day = 0; day < 4; day++) {
+            write("README.md", "day " + day);
+            shell(0, "export GIT_COMMITTER_DATE=@" + (first + day * 86_400L) + "; " + COMMIT);
+            turns.add(turn());
+        }
+        assertEquals(List.of("1", "2", "3", "1"), turns);
+    }
+
+    @Test
+    void allContinuesAfterAFailureAndResumesAfterItsFix() throws IOException, InterruptedException {
+        write("p.Long", "");
+        shell(0, COMMIT);
+        String broken = head();
+        shell(123, ".ci/run all");
+        assertEquals(List.of("p.Always", "p.Long", "p.Short", "p.Two", "p.Three"), ran());
+        assertEquals(
+                List.of("1 never", "always " + broken, "2 " + broken, "3 " + broken), passed());
+
+        shell(0, "rm p.Long && " + COMMIT + " && .ci/run resume");
+        assertEquals(List.of("p.Long"), ran());
+        assertTrue(passed().contains("1 " + broken + " " + head()), passed().toString());
+    }
+
+    @Test
+    void neitherAPartOfAShardNorAnUncommittedChangeIsRecorded()
+            throws IOException, InterruptedException {
+        List<String> before = passed();
+        shell(0, ".ci/run Short");
+        assertEquals(List.of("p.Short"), ran());
+        write("New.java", "");
+        shell(0, ".ci/run all");
+        assertEquals(before, passed());
+    }
+
+    @Test
+    void refusesWhatItCannotRun() throws IOException, InterruptedException {
+        assertEquals(
+                ".ci/run: 4 is no shard or class of .ci/shards",
+                shell(2, ".ci/run 1 4").getFirst());
+        assertEquals(
+                List.of(".ci/run: there is no run to resume in this checkout"),
+                shell(2, ".ci/run resume"));
+        assertEquals(
+                List.of(".ci/run: another run uses this checkout"),
+                shell(2, "mkdir target && flock target/ci.lock .ci/run 1"));
+    }
+
+    private String turn() throws IOException, InterruptedException {
+        return shell(0, ". .ci/shards.sh && turn").getFirst();
+    }
+
+    private String head() throws IOException, InterruptedException {
+        return shell(0, "git rev-parse --short=8 HEAD").getFirst();
+    }
+
+    private List<String> passed() throws IOException {
+        return Files.readAllLines(checkout.resolve(".ci/passed"));
+    }
+
+    private List<String> ran() throws IOException, InterruptedException {
+        return shell(0, "cat target/ran && rm target/ran");
+    }
+
+    private void write(String name, String text) throws IOException {
+        Path file = checkout.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text + "\n");
+    }
+
+    private List<String> shell(int status, String script) throws IOException, InterruptedException {
+        var shell = new ProcessBuilder("bash", "-c", script);
+        shell.environment().put("CULVER_CI_LANES", "1");
+        Process process = shell.directory(checkout.toFile()).redirectErrorStream(true).start();
+        List<String> lines = process.inputReader().lines().toList();
+        assertEquals(status, process.waitFor(), lines::toString);
+        return lines;
+    }
+}
