@@ -2,14 +2,14 @@ package io.culver.simulation;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
-import org.junit.jupiter.api.Tag;
+import io.culver.testkit.proof.Proof;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulation detects each defect. */
 @Isolated("controls what is logged")
-@Tag("slow")
+@Proof
 class DefectsTest {
     private static final int SEEDS = Integer.getInteger("simulate.defect.seeds", 60);
 

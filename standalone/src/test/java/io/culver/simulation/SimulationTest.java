@@ -2,9 +2,11 @@ package io.culver.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.culver.testkit.proof.NewSeeds;
+import io.culver.testkit.proof.Proof;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -15,40 +17,52 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Isolated("controls what is logged")
 class SimulationTest {
-    private static final int SEEDS = Integer.getInteger("simulate.seeds", 27);
+    private static final int SEEDS = Integer.getInteger("simulate.seeds", 9);
     private static final long FIRST = Long.getLong("simulate.first", 1);
 
     @Test
     @Tag("slow")
     void noSeedFindsViolations() {
-        RunStatistics statistics = simulate(FIRST, SEEDS);
-        assertTrue(SEEDS < 20 || statistics.outlined() > 0, "no commit was decided on an outline");
+        simulate(FIRST, SEEDS);
     }
 
     @Test
-    void noneOfEightFurtherSeedsFindsViolations() {
-        var _ = simulate(28, 8);
+    @Proof
+    void noNewSeedFindsViolations() {
+        var statistics = new RunStatistics();
+        NewSeeds.run(
+                18,
+                seed -> simulate(seed, statistics),
+                () -> statistics.outlined() > 0 ? List.of() : List.of("a commit on an outline"));
+        System.out.println(statistics);
+    }
+
+    @Test
+    void oneFurtherSeedFindsNoViolation() {
+        simulate(28, 1);
     }
 
     /** Seed 84 keeps so few entries in its log that NOTIFY has overflowed in it. */
     @Test
     @Tag("slow")
     void aSeedThatOnceFailedFindsNoViolation() {
-        var _ = simulate(84, 1);
+        simulate(84, 1);
     }
 
-    private static RunStatistics simulate(long first, int seeds) {
-        RunStatistics statistics = new RunStatistics();
+    private static void simulate(long first, int seeds) {
+        var statistics = new RunStatistics();
         for (long seed = first; seed < first + seeds; seed++) {
-            Simulation.Outcome outcome = Simulation.run(seed, false, Defect.NONE);
-            if (!outcome.violations().isEmpty()) {
-                System.out.println(statistics);
-                fail(report(outcome));
-            }
-            statistics.add(outcome);
+            simulate(seed, statistics);
         }
         System.out.println(statistics);
-        return statistics;
+    }
+
+    private static void simulate(long seed, RunStatistics statistics) {
+        Simulation.Outcome outcome = Simulation.run(seed, false, Defect.NONE);
+        if (!outcome.violations().isEmpty()) {
+            fail(report(outcome));
+        }
+        statistics.add(outcome);
     }
 
     private static String report(Simulation.Outcome outcome) {

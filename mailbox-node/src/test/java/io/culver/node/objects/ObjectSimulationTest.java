@@ -1,13 +1,13 @@
 package io.culver.node.objects;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.culver.node.objects.ObjectSimulation.Mutant;
 import io.culver.testkit.bucket.ObjectFault;
+import io.culver.testkit.proof.NewSeeds;
 import io.culver.testkit.proof.Proof;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * -Dsimulate.first=N}.
  */
 class ObjectSimulationTest {
-    private static final int SEEDS = Integer.getInteger("simulate.seeds", 40);
+    private static final int SEEDS = Integer.getInteger("simulate.seeds", 13);
     private static final long FIRST = Long.getLong("simulate.first", 1);
 
     /** Within these, each mutant is found. */
@@ -59,30 +59,36 @@ class ObjectSimulationTest {
     @Test
     @Tag("slow")
     void noSeedLosesOrLeaksAnything() throws InterruptedException {
-        Map<String, Long> events = simulateSeeds(FIRST, SEEDS);
-        if (SEEDS >= 40) {
-            Stream.concat(
-                            Stream.of(ObjectFault.values()).map(Enum::name),
-                            Stream.of(
-                                    "deaths",
-                                    "restores",
-                                    "returns",
-                                    "messages returned",
-                                    "messages expired",
-                                    "reads of parcels"))
-                    .forEach(it ->
-                            assertTrue(events.getOrDefault(it, 0L) > 0, it + " never happened"));
-        }
+        simulateSeeds(FIRST, SEEDS);
     }
 
     @Test
-    void noneOfEightFurtherSeedsLosesOrLeaksAnything() throws InterruptedException {
-        var _ = simulateSeeds(41, 8);
+    @Proof
+    void noNewSeedLosesOrLeaksAnything() {
+        List<String> kinds =
+                Stream.concat(
+                                Stream.of(ObjectFault.values()).map(Enum::name),
+                                Stream.of(
+                                        "deaths",
+                                        "restores",
+                                        "returns",
+                                        "messages returned",
+                                        "messages expired",
+                                        "reads of parcels"))
+                        .toList();
+        Map<String, Long> events = new TreeMap<>();
+        NewSeeds.run(
+                40,
+                seed -> simulate(seed, Mutant.NONE, events),
+                () -> kinds.stream().filter(it -> events.getOrDefault(it, 0L) == 0).toList());
     }
 
-    /** Returns how often each kind of event happened. */
-    private static Map<String, Long> simulateSeeds(long first, int seeds)
-            throws InterruptedException {
+    @Test
+    void oneFurtherSeedLosesAndLeaksNothing() throws InterruptedException {
+        simulateSeeds(41, 1);
+    }
+
+    private static void simulateSeeds(long first, int seeds) throws InterruptedException {
         Map<String, Long> events = new TreeMap<>();
         for (long seed = first; seed < first + seeds; seed++) {
             try {
@@ -92,7 +98,6 @@ class ObjectSimulationTest {
             }
         }
         System.out.println(seeds + " seeds: " + events);
-        return events;
     }
 
     @Proof

@@ -3,6 +3,8 @@ package io.culver.node.site;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.testkit.proof.NewSeeds;
+import io.culver.testkit.proof.Proof;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,13 +25,24 @@ class RoleSimulationTest {
     void aRescueStaysDueAndPossible() {
         Map<String, Integer> seen = new TreeMap<>();
         long first = Long.getLong("sites.first", 1);
-        long seeds = Long.getLong("sites.seeds", 200);
+        long seeds = Long.getLong("sites.seeds", 60);
         LongStream.range(first, first + seeds)
                 .forEach(seed -> RoleSimulation.run(seed, RoleSimulation.Mutant.NONE, seen));
         System.out.println(seeds + " seeds: " + seen);
-        assertTrue(seeds < 200 || !seen.containsValue(0), seen::toString);
     }
 
+    @Test
+    @Proof
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void aRescueStaysDueAndPossibleWithNewSeeds() {
+        Map<String, Integer> seen = new TreeMap<>();
+        NewSeeds.run(
+                140,
+                seed -> RoleSimulation.run(seed, RoleSimulation.Mutant.NONE, seen),
+                () -> seen.entrySet().stream().filter(it -> it.getValue() == 0).toList());
+    }
+
+    @Proof
     @ParameterizedTest
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)

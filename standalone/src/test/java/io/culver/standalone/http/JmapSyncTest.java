@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.model.AnnotationName;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.proof.NewSeeds;
+import io.culver.testkit.proof.Proof;
 import io.micrometer.core.instrument.Counter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +35,13 @@ class JmapSyncTest extends JmapFixture {
             List.of("INBOX", "INBOX", "Trash", "Archive", "a", "a/b", "c");
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("jmap.seeds", 3));
+        return LongStream.rangeClosed(1, Long.getLong("jmap.seeds", 1));
+    }
+
+    @Test
+    @Proof
+    void ownerAndGuestCatchUpWithANewSeed() {
+        NewSeeds.run(1, this::ownerAndGuestCatchUpFromAnyState, List::of);
     }
 
     @ParameterizedTest
