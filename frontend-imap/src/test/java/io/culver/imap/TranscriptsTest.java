@@ -7,6 +7,7 @@ import io.culver.imap.host.CulverHost;
 import io.culver.imap.host.ScratchCertificate;
 import io.culver.imap.host.TlsHost;
 import io.culver.imap.netty.TlsFiles;
+import io.culver.testkit.proof.Proof;
 import io.culver.testkit.transcript.TranscriptHost;
 import io.culver.testkit.transcript.Transcripts;
 import io.culver.testkit.transcript.Transport;
@@ -48,8 +49,14 @@ class TranscriptsTest {
 
     @TestFactory
     @Tag("slow")
+    Stream<DynamicContainer> sessionsOctetByOctet() throws Exception {
+        return over(EnumSet.of(Transport.OCTETS));
+    }
+
+    @TestFactory
+    @Proof
     Stream<DynamicContainer> sessionsOverOtherTransports() throws Exception {
-        return over(EnumSet.complementOf(EnumSet.of(Transport.PLAIN)));
+        return over(EnumSet.complementOf(EnumSet.of(Transport.PLAIN, Transport.OCTETS)));
     }
 
     private static Stream<DynamicContainer> over(Set<Transport> transports) throws Exception {
