@@ -31,14 +31,14 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The console of one server. {@code src/test/clients/console} drives Chromium and Thunderbird; with
- * {@code -Dconsole.pictures=true} it writes the manual's pictures.
+ * The console of one server on Cassandra. {@code src/test/clients/console} drives Chromium and
+ * Thunderbird; with {@code -Dconsole.pictures=true} it writes the manual's pictures.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Proof
 class ConsoleIT {
     private static final int SKIPPED = 77;
-    private static final long MINUTES_MAX = 10;
+    private static final long MINUTES_MAX = 25;
 
     /** Another site than the console's. */
     private final String issuer = "http://127.0.0.1:" + ReservedPort.next();
@@ -49,10 +49,6 @@ class ConsoleIT {
     private Office office;
     private SelfSignedCertificate certificate;
 
-    Map<String, Object> store() {
-        return StoreKeys.MEMORY;
-    }
-
     @BeforeAll
     void start(@TempDir Path temporary) throws IOException {
         folder = temporary;
@@ -60,7 +56,7 @@ class ConsoleIT {
         clock.lag(Office.AGE);
         certificate = SelfSignedCertificate.in(folder, clock.instant());
         relay = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        Map<String, Object> settings = new HashMap<>(store());
+        Map<String, Object> settings = new HashMap<>(StoreKeys.cassandra("console"));
         settings.put("culver.data", folder.resolve("data").toString());
         settings.put("culver.imap.port", 0);
         settings.put("culver.imap.tls-port", 0);
