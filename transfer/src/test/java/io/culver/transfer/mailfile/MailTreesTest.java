@@ -4,8 +4,8 @@ import static io.culver.transfer.mailfile.FileSet.mail;
 import static io.culver.transfer.mailfile.FileSet.mbox;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.culver.file.FileOwner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,15 +58,18 @@ class MailTreesTest {
                 found.skipped);
     }
 
-    /** Skipped for root, who can read all files. */
+    /** Root can read all files, so it reads as the folder's owner. */
     @Test
     void reportsAFileWithoutReadPermission() throws IOException {
         var _ = new FileSet().with("1.eml", mail("one")).with("2.eml", mail("two")).in(folder);
         Path closed = folder.resolve("2.eml");
         Files.setPosixFilePermissions(closed, Set.of());
-        assumeFalse(Files.isReadable(closed));
+        if (FileOwner.isProcessOfRoot()) {
+            var _ = Collected.from(folder); // loads classes that the owner may not read
+            Files.setAttribute(folder, "unix:uid", 12_345);
+        }
 
-        Collected found = Collected.from(folder);
+        Collected found = FileOwner.read(folder, () -> Collected.from(folder));
         assertEquals(List.of(": one"), found.places());
         assertEquals(List.of(closed + ": no permission"), found.damaged);
     }
