@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.culver.model.Octets;
-import io.culver.perf.server.CulverProcess;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.cassandra.CassandraNode;
