@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.faults.history.Event;
+import io.culver.faults.history.Outcome;
 import io.culver.faults.history.StormCommand;
 import io.culver.faults.history.Verb;
 import io.culver.faults.invariant.Checker;
@@ -11,7 +12,6 @@ import io.culver.faults.invariant.Verdict;
 import io.culver.faults.storm.Storm;
 import io.culver.faults.storm.StormClock;
 import io.culver.faults.storm.StormSetting;
-import io.culver.model.login.LoginAttempt.Outcome;
 import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.net.InetSocketAddress;
