@@ -59,7 +59,7 @@ final class PastSite {
 
     /** Whether {@code -Dpast=COMMIT} asks to write the version's files again. */
     static boolean isRewritten(EarlierVersion version) {
-        return version.commit().equals(System.getProperty("past"));
+        return System.getProperty("past", "").contains(version.commit());
     }
 
     CulverProcess start() throws IOException, InterruptedException {
