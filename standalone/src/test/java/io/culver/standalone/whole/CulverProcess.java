@@ -188,7 +188,7 @@ public final class CulverProcess implements AutoCloseable {
 
     /** Ends the process by SIGTERM, and returns its exit code. */
     public int stop() throws InterruptedException {
-        process.destroy();
+        var _ = process.toHandle().destroy(); // Process.destroy would close the output
         return exit();
     }
 
