@@ -17,7 +17,9 @@ public final class BriefJvm {
                     "-XX:ReservedCodeCacheSize=240m",
                     "-XX:+IgnoreUnrecognizedVMOptions",
                     "-XX:+UseTransparentHugePages",
-                    "-Xlog:pagesize=off");
+                    "-Xlog:pagesize=off",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:-AOTReplayTraining");
 
     /** The same for an environment variable. */
     public static final String TEXT = String.join(" ", OPTIONS);
