@@ -18,8 +18,14 @@ public record NodeSetting(
         Map<String, String> environment,
         List<String> options,
         boolean isManaged) {
-    /** The environment for a process that runs only a few minutes. */
-    public static final Map<String, String> BRIEF = Map.of("JAVA_TOOL_OPTIONS", BriefJvm.TEXT);
+    /**
+     * The environment for a process that runs only a few minutes. Its coarse clock would otherwise
+     * wake a thread 500 times a second.
+     */
+    public static final Map<String, String> BRIEF =
+            Map.of(
+                    "JAVA_TOOL_OPTIONS",
+                    BriefJvm.TEXT + " -Dcassandra.approximate_time_precision_ms=20");
 
     public NodeSetting {
         settings = Map.copyOf(settings);
