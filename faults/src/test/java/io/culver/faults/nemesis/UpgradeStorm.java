@@ -26,16 +26,24 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** A storm that lasts for a whole upgrade, in which no command may fail. */
 final class UpgradeStorm {
     private static final int USERS = 4;
+    private static final int SESSIONS = 4;
 
     /** The time within which a session in IDLE must be notified. Small proofs assert none. */
     private static final Duration PUSH = ProofSize.of(Duration.ofDays(1), Duration.ofSeconds(2));
 
     /** Acknowledged commands in each arrangement of versions. */
     private static final int COMMANDS = ProofSize.of(150, 1_500);
+
+    /**
+     * After these, a small storm slows down until the next restart, and leaves the cores to the
+     * stations.
+     */
+    private static final Duration REST = Duration.ofSeconds(ProofSize.of(4, 0));
 
     /** Sessions create mailboxes that exist, and name some that do not. */
     private static final Set<String> EXPECTED = Set.of("ALREADYEXISTS", "NONEXISTENT");
@@ -45,6 +53,7 @@ final class UpgradeStorm {
     private final StormClock clock = new StormClock();
     private final Storm storm;
     private final FutureTask<List<Event>> run = new FutureTask<>(this::run);
+    private volatile boolean isReplacing;
 
     private UpgradeStorm(List<InetSocketAddress> endpoints) {
         var setting =
@@ -52,10 +61,10 @@ final class UpgradeStorm {
                         endpoints,
                         false,
                         USERS,
-                        4,
+                        SESSIONS,
                         Long.MAX_VALUE,
                         Duration.ofHours(1),
-                        Duration.ofMillis(ProofSize.of(1_500, 200)),
+                        Duration.ofMillis(ProofSize.of(1_000, 200)),
                         Duration.ofSeconds(4),
                         Duration.ofSeconds(60),
                         Duration.ofSeconds(2),
@@ -84,6 +93,9 @@ final class UpgradeStorm {
         if (event.isOk()) {
             acknowledged.release();
         }
+        if (!isReplacing && !storm.isOver() && acknowledged.availablePermits() > COMMANDS) {
+            LockSupport.parkNanos(REST.toNanos());
+        }
     }
 
     /**
@@ -93,7 +105,11 @@ final class UpgradeStorm {
      */
     void replace(ClusterProcess process, Optional<Path> release)
             throws IOException, InterruptedException {
-        awaitCommands();
+        isReplacing = true;
+        await(COMMANDS);
+        // Resting sessions would not be hit by the stop.
+        acknowledged.drainPermits();
+        await(3 * USERS * SESSIONS);
         long begun = clock.now();
         process.stop();
         process.use(release);
@@ -104,14 +120,15 @@ final class UpgradeStorm {
         history.add(
                 new Event(begun, clock.now(), "nemesis", "nemesis", fault, Outcome.OK, List.of()));
         acknowledged.drainPermits();
+        isReplacing = false;
     }
 
-    private void awaitCommands() throws InterruptedException {
-        assertTrue(acknowledged.tryAcquire(COMMANDS, 5, TimeUnit.MINUTES), "the storm hangs");
+    private void await(int commands) throws InterruptedException {
+        assertTrue(acknowledged.tryAcquire(commands, 5, TimeUnit.MINUTES), "the storm hangs");
     }
 
     void endAndCheck() throws InterruptedException, ExecutionException {
-        awaitCommands();
+        await(COMMANDS);
         end();
         List<Event> events = run.get();
         Verdict verdict = Checker.check(events, PUSH);
