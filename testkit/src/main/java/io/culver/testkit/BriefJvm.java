@@ -7,7 +7,8 @@ public final class BriefJvm {
     /**
      * The serial collector stops all threads whenever the space for classes or compiled code grows,
      * so both are large from the start. Huge pages spare page faults; a system without them ignores
-     * that option.
+     * that option. Most processes end before they need the methods that were hot when their class
+     * archive was made.
      */
     public static final List<String> OPTIONS =
             List.of(
