@@ -25,11 +25,12 @@ culver_shorten() {
     done
 }
 
-# The tools have only slow tests, and would be compiled last, on one core.
+# The tools have only slow tests, and would be compiled last, on one core. With a third thread, no module that others
+# need waits for one that they do not.
 culver_verify() {
     rm -rf "$culver_root"/*/target/surefire-reports "$culver_root/target/verify.passed"
     {
-        CULVER_MVNW_IS_INNER=1 sh "$0" -B -ntp -pl '!perf,!faults' -Dmaven.test.redirectTestOutputToFile=true "$@" 2>&1 &&
+        CULVER_MVNW_IS_INNER=1 sh "$0" -B -ntp --threads=3 -pl '!perf,!faults' -Dmaven.test.redirectTestOutputToFile=true "$@" 2>&1 &&
             mkdir -p "$culver_root/target" && : >"$culver_root/target/verify.passed"
     } | culver_shorten 3>"$culver_root/target/builds/verify.log"
     if ! rm "$culver_root/target/verify.passed" 2>/dev/null; then

@@ -10,24 +10,4 @@
 
   <artifactId>culver-mail-model</artifactId>
   <description>The vocabulary that all services share: pure values, the reading of MIME, and sample mail.</description>
-
-  <profiles>
-    <profile>
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>maven.test.skip</name>
-          <value>!true</value>
-        </property>
-      </activation>
-      <dependencies>
-        <!-- All modules need this one, so none is compiled before the house rules hold. -->
-        <dependency>
-          <groupId>io.culver</groupId>
-          <artifactId>culver-house</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -135,6 +135,8 @@
               <systemPropertyVariables>
                 <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
               </systemPropertyVariables>
+              <!-- All later modules wait for these tests, so they get both cores. -->
+              <forkCount>2</forkCount>
             </configuration>
           </plugin>
         </plugins>
