@@ -40,6 +40,7 @@ class NodeBoundsTest {
 
     /** The recent mail of all accounts would take three times the share. */
     @Test
+    @Tag("slow")
     void recentMailStaysWithinItsShareOfTheHeap() throws IOException, JMException {
         int accounts = 20;
         String large =

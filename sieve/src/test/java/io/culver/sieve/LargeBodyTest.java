@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,11 +22,18 @@ class LargeBodyTest {
 
     /** Also across the end of a piece. */
     @ParameterizedTest
-    @ValueSource(ints = {0, (1 << 18) - 4, 20 << 20})
+    @ValueSource(ints = {(1 << 18) - 4})
     void containsReadsAll(int before) {
         assertEquals("discard\n", result(":raw :contains [\"other\", \"SETUP.EXE\"]", before));
         assertEquals("discard\n", result(":text :contains \"setup.exe\"", before));
         assertEquals("store INBOX\n", result(":raw :contains \"setup.bat\"", before));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20 << 20})
+    void containsReadsBothEnds(int before) {
+        containsReadsAll(before);
     }
 
     @Test

@@ -58,6 +58,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The Kubernetes manifests have only fields that the API knows, and configurations that Culver
  * accepts.
  */
+@Tag("slow")
 class ManifestsTest {
     /** Of these, no library has the schema. Clusters refuse unknown fields in them. */
     private static final String UNCHECKED = "external-secrets.io/v1";
@@ -91,7 +92,6 @@ class ManifestsTest {
 
     @ParameterizedTest
     @MethodSource("overlays")
-    @Tag("slow")
     void overlaysHaveKnownFieldsAndKeys(Path overlay) throws IOException, InterruptedException {
         assertKnownKeys(resources(overlay));
     }
@@ -246,7 +246,6 @@ class ManifestsTest {
     }
 
     @Test
-    @Tag("slow")
     void theRouteUsesTlsAndLoadBalancersArePublic() throws IOException, InterruptedException {
         Map<String, JsonNode> manifests = new HashMap<>();
         for (Object manifest : new Yaml().loadAll(rendered(withComponents()))) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -133,6 +134,7 @@ class GroupAddressesTest {
     }
 
     @Test
+    @Tag("slow")
     void neverShortensAList() {
         for (int i = 1; i <= 10_000; i++) {
             var _ = join("user" + i + "@example.org");

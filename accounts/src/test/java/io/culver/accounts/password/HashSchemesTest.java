@@ -88,6 +88,7 @@ class HashSchemesTest {
                 "$y$j85/0$saltsalt$P0CpqeufEph1UvdKGBkUCxCCZLDO99CLNxZpqUTVlmB",
                 "$y$j/.$ab..$c1shz4OPMzg0aSVgo29keBkq/Wg3wxW1fHv/Lanzwk0"
             })
+    @Tag("slow")
     void acceptsThoseOfUnix(String hash) {
         assertMatches(hash);
     }

@@ -34,6 +34,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -134,6 +135,7 @@ class PasswordsTest {
     }
 
     @Test
+    @Tag("slow")
     void remembersNoMorePasswordsThanItsShareOfTheHeapHolds() {
         var cache =
                 new VerifiedCredentials(

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,6 +89,7 @@ class ChangeCallsTest {
         "QRESYNC,true",
         "IMAP4rev2,true"
     })
+    @Tag("slow")
     void oneCallGivesTheResponsesOfAnEarlierNode(String enabled, boolean hasRival) {
         List<String> lines = new ArrayList<>();
         List<String> calls = runAll(enabled, hasRival, lines);

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -84,6 +85,7 @@ class MoveBetweenAccountsTest {
 
     @ParameterizedTest
     @MethodSource("losses")
+    @Tag("slow")
     void keepsTheMessageIfNoNodeIsLeft(MethodDescriptor<?, ?> step, Cut cut) {
         host.node().cuts().cut(step, cut);
         try {

@@ -57,6 +57,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -265,6 +266,7 @@ class CertificatesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void areChosenByTheKeysThatAClientKnows(boolean isOfJdk) throws Exception {
         files = isOfJdk ? files.withExportedKeys() : files;
         write("rsa", new Kind("RSA", "a", "authority"), 30, "a.example");
@@ -295,6 +297,7 @@ class CertificatesTest {
     /** Java's clients have no such ciphers, so this reads what the server enables. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void offerNoCipherWithoutForwardSecrecyIfThatIsNeeded(boolean isOfJdk) throws Exception {
         files = (isOfJdk ? files.withExportedKeys() : files).withForwardSecrecy(true);
         write("rsa", new Kind("RSA", "a", "authority"), 30, "a.example");

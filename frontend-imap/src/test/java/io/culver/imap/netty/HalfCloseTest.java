@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -76,6 +77,7 @@ class HalfCloseTest {
 
     /** More data than the network buffers hold. */
     @Test
+    @Tag("slow")
     void sendsLargeResponses() throws IOException {
         String message = "x".repeat(9_000_000);
         String commands =

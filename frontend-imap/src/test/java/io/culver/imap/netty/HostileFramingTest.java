@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -245,6 +246,7 @@ class HostileFramingTest {
 
     /** Refused lines take little memory, and other clients can log in. */
     @Test
+    @Tag("slow")
     void needsLittleMemoryForManyOpenLines() {
         List<ImapClient> clients = new ArrayList<>();
         try {

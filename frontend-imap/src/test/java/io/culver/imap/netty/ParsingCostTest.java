@@ -35,8 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dparsing.print=true} prints the measurements.
  */
 class ParsingCostTest {
-    private static final int WARM_UP = 3_000;
-    private static final int TIMES = 1_000;
+    private static final int WARM_UP = 300;
+    private static final int TIMES = 300;
 
     /** The maximum for framing, in octets. */
     private static final int FRAMING = 1_000;

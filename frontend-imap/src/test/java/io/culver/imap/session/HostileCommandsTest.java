@@ -195,6 +195,7 @@ class HostileCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void limitsTheNumberOfMailboxes() {
         String below = "/x".repeat(30);
         for (int i = 0; i < 322; i++) {

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ids are remembered until they expire, but never too many. */
@@ -36,6 +37,7 @@ class SeenIdsTest {
     }
 
     @Test
+    @Tag("slow")
     void forgetsWhatExpiresFirstIfThereAreTooMany() {
         String longest = add("first", Duration.ofDays(90));
         String shortest = add("second", Duration.ofSeconds(1));

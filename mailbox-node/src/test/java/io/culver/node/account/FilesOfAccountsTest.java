@@ -218,6 +218,7 @@ class FilesOfAccountsTest {
     }
 
     @Test
+    @Tag("slow")
     void refusesFilesBeyondTheLimits() throws IOException {
         StoredFile manyLines =
                 upload(client, "account,hash\n" + "a,*\n".repeat(AccountFileLimits.LINES));

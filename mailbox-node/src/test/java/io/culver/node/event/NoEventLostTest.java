@@ -32,6 +32,7 @@ import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class NoEventLostTest {
     }
 
     @Test
+    @Tag("slow")
     void noneOfTwoThousandEventsIsLost() throws Exception {
         run(10, 1);
     }

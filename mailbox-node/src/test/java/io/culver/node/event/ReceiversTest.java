@@ -48,6 +48,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -322,6 +323,7 @@ class ReceiversTest {
     }
 
     @Test
+    @Tag("slow")
     void everyDomainCanHaveItsReceivers() {
         int count = 3 * EventLimits.RECEIVERS;
         for (int i = 0; i < count; i++) {

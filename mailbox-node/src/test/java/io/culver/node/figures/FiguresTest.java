@@ -38,6 +38,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -177,6 +178,7 @@ class FiguresTest {
     }
 
     @Test
+    @Tag("slow")
     void theRowIsBounded() {
         DayRecorder first = recorder(registry, "first", 7);
         first.save(DayRecorder.Levels.NONE);

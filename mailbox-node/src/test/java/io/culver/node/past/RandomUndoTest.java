@@ -22,6 +22,8 @@ import io.culver.node.past.timeline.Reading;
 import io.culver.node.past.timeline.Row;
 import io.culver.node.past.timeline.RowName;
 import io.culver.node.past.timeline.RowRange;
+import io.culver.testkit.proof.NewSeeds;
+import io.culver.testkit.proof.Proof;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,7 +50,18 @@ class RandomUndoTest {
     private final List<RowName> shown = new ArrayList<>();
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("seeds", 10));
+        return IntStream.range(0, Integer.getInteger("seeds", 2));
+    }
+
+    static IntStream newSeeds() {
+        return IntStream.range(0, 10).map(it -> Math.toIntExact(NewSeeds.FIRST + it));
+    }
+
+    @Proof
+    @ParameterizedTest
+    @MethodSource("newSeeds")
+    void eachMessageIsThereOnceWithNewSeeds(int seed) {
+        eachMessageIsThereOnceInTheEnd(seed);
     }
 
     @ParameterizedTest

@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Undo takes back what the phone did, and keeps what the laptop did. */
@@ -310,6 +311,7 @@ class UndoTest {
     }
 
     @RepeatedTest(100)
+    @Tag("slow")
     void losesNoMailAmongTheChangesOfOthers(RepetitionInfo seed) {
         var random = new Random(seed.getCurrentRepetition());
         List.of("A", "A/a", "B", "INBOX").forEach(it -> past.fill(it, 3));

@@ -49,6 +49,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,6 +68,7 @@ class FollowingTest extends FollowedPrimary {
     }
 
     @Test
+    @Tag("slow")
     void aCallCarriesManyAccountsWithTheirMail() {
         List<AccountId> all = pair(SiteLimits.UNDER_WAY + 1);
         all.forEach(it -> primary.deliver(it, "second"));

@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -191,6 +192,7 @@ class RescuedMailTest extends Takeover {
     }
 
     @Test
+    @Tag("slow")
     void asksForManyAccountsInACallAndResumes() {
         IntStream.range(0, 2 * RescueLimits.SURVEYED)
                 .forEach(it -> old.add(new AccountId(new UUID(9, it)), "u" + it));

@@ -11,6 +11,8 @@ import io.culver.model.ModSeq;
 import io.culver.model.QuotaLimits;
 import io.culver.model.QuotaResource;
 import io.culver.model.Uid;
+import io.culver.testkit.proof.NewSeeds;
+import io.culver.testkit.proof.Proof;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,9 +34,16 @@ class RandomRequestsTest {
 
     private final Map<MailboxId, List<ClientCopy>> clients = new HashMap<>();
 
+    @Test
+    @Proof
+    void accountEqualsNaiveOneWithNewSeeds() {
+        NewSeeds.run(20, this::accountEqualsNaiveOneAndClientsFollow, List::of);
+    }
+
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @ValueSource(longs = {1, 2})
     void accountEqualsNaiveOneAndClientsFollow(long seed) {
+        clients.clear();
         Random random = new Random(seed);
         RandomRequests requests = new RandomRequests(random);
         Story story = Story.with();

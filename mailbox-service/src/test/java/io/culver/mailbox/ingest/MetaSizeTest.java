@@ -14,6 +14,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -79,6 +80,7 @@ class MetaSizeTest {
 
     @ParameterizedTest
     @MethodSource("bombs")
+    @Tag("slow")
     void isBounded(Bomb bomb) {
         int octets = metaOctets(bomb.message());
         assertTrue(octets <= META_OCTETS_MAX, () -> octets + " octets");

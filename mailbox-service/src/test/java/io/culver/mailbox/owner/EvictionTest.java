@@ -19,6 +19,7 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that serves more accounts than its heap has room for. */
@@ -33,6 +34,7 @@ class EvictionTest {
     private final OwnerRig rig = new OwnerRig(1);
 
     @Test
+    @Tag("slow")
     void dropsAccountsThatWereLoadedForOneCommand() {
         List<AccountId> accounts = storedAccounts(ACCOUNTS);
         AccountOwners node = rig.node(HEAP);

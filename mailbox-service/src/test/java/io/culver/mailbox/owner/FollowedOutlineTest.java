@@ -32,6 +32,7 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A standby whose node has none of the account in memory when a change arrives. */
@@ -70,6 +71,7 @@ class FollowedOutlineTest {
     }
 
     @RepeatedTest(5)
+    @Tag("slow")
     void noChangeLoadsTheAccountAndNoReaderGetsARoughOutline(RepetitionInfo seed) {
         var random = new Random(seed.getCurrentRepetition());
         var requests = new RandomRequests(random);

@@ -40,6 +40,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An account goes on from a state that may not have been its last. ADR 0067 */
@@ -118,6 +119,7 @@ class LivesTest {
     }
 
     @Test
+    @Tag("slow")
     void thePastOfAllLivesCanBeReadAndVerified() {
         List<Instant> times = new ArrayList<>();
         for (int life = 0; life < 2 * RetentionLimits.SMALL_ARCHIVES; life++) {

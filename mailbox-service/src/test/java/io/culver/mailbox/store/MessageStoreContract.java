@@ -34,6 +34,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The contract of {@link MessageStore}. */
@@ -265,6 +266,7 @@ public abstract class MessageStoreContract {
     }
 
     @Test
+    @Tag("slow")
     void endsAPageThatGetsLarge() {
         Map<EmailId, MessageMeta> all = new HashMap<>();
         int octets = MailboxLimits.META_PAGE_OCTETS / 8;

@@ -38,6 +38,7 @@ import org.apache.lucene.search.MatchAllDocsQuery;
 import org.apache.lucene.store.FSDirectory;
 import org.apache.lucene.store.IOContext;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -297,6 +298,7 @@ class OpenIndexesTest {
     }
 
     @Test
+    @Tag("slow")
     void mergesSegmentsOfManyIndexes() throws IOException {
         int additions = 60;
         settings = settings.withOpenMax(10);

@@ -23,6 +23,7 @@ import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.compressors.CompressorStreamFactory;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipParameters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +92,7 @@ class ArchivesTest {
 
     /** A hundred kilobytes that expand to a hundred megabytes. */
     @Test
+    @Tag("slow")
     void skipsAndReportsDecompressionBombs() throws IOException {
         byte[] bomb = new byte[100 * MEBIBYTE];
         byte[] from = mbox("bomb").getBytes(StandardCharsets.UTF_8);

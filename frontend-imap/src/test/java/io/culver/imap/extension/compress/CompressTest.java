@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.zip.Deflater;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -205,6 +206,7 @@ class CompressTest {
 
     /** The size of a message is that of its inflated octets. */
     @Test
+    @Tag("slow")
     void storesALargeMessageThatCompressesWell() {
         byte[] zeros = "\r\n".repeat(10 * MEBIBYTE).getBytes(US_ASCII);
         try (ImapClient client = compressed()) {
