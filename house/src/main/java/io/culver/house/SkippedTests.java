@@ -64,7 +64,9 @@ public final class SkippedTests {
             var test = (Element) skip.getParentNode();
             String type = test.getAttribute("classname").replaceFirst(".*\\.", "");
             String reason = reason(skip);
-            if (!list.contains(type + " " + reason) && !list.contains("* " + reason)) {
+            if (list.stream()
+                    .filter(it -> !it.startsWith("#"))
+                    .noneMatch((type + " " + reason)::matches)) {
                 lines.add(type + "." + test.getAttribute("name") + ": " + reason);
             }
         }
