@@ -32,7 +32,8 @@ class SkippedTestsTest {
                         "Off.works: is @Disabled",
                         "Other.works: no TLS",
                         "Silent.works: no reason"),
-                SkippedTests.unexplained(List.of("Listed no TLS", "* no SORT"), reports));
+                SkippedTests.unexplained(
+                        List.of("# Why (not", "", "Listed no TLS", "\\w+ no SORT"), reports));
     }
 
     @Test
