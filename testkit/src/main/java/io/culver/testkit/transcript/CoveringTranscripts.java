@@ -5,7 +5,11 @@ import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
@@ -17,19 +21,17 @@ public final class CoveringTranscripts {
     /** Written by {@code WireCover}. */
     public static final Path LIST = Path.of("../frontend-imap/src/test/wire-cover.txt");
 
-    private static final int ONE_IN = 20;
+    /** Earlier releases lack some of the listed transcripts, and so get a larger sample. */
+    private static final int PLAYED = 65;
 
     private CoveringTranscripts() {}
 
     /** As {@link Transcripts#in(Path, TranscriptHost)}. A proof of full size gets all. */
     public static Stream<DynamicTest> in(Path folder, TranscriptHost host) throws IOException {
         List<String> covering = Files.readAllLines(LIST);
-        return Transcripts.in(folder, host)
-                .filter(it ->
-                        covering.contains(it.getDisplayName()) || isSampled(it.getDisplayName()));
-    }
-
-    private static boolean isSampled(String name) {
-        return ProofSize.isFull() || Math.floorMod(name.hashCode() + NewSeeds.FIRST, ONE_IN) == 0;
+        List<DynamicTest> tests = new ArrayList<>(Transcripts.in(folder, host).toList());
+        Collections.shuffle(tests, new SplittableRandom(NewSeeds.FIRST));
+        tests.sort(Comparator.comparing(it -> !covering.contains(it.getDisplayName())));
+        return tests.stream().limit(ProofSize.of(Math.max(PLAYED, covering.size()), tests.size()));
     }
 }
