@@ -23,7 +23,7 @@ proofs_of() {
 # so the turn also moves on with each day between its last commit and the tested one.
 turn() {
     local queue recorded days=0
-    mapfile -t queue < <(without_comments .ci/passed | awk '$1 != "always" { print $1 }')
+    mapfile -t queue < <(without_comments .ci/passed | awk '/^[0-9]/ { print $1 }')
     recorded=$(git log -1 --format=%ct -- .ci/passed)
     if [[ -n $recorded ]] && git diff --quiet HEAD -- .ci/passed; then
         days=$((($(git log -1 --format=%ct) - recorded) / 86400))
@@ -72,15 +72,18 @@ commits_of() {
     echo "${commits[*]}"
 }
 
-# Moves each shard that has passed to the end of .ci/passed.
+# record NAME COMMITS: moves the line of a shard, or of the linters, to the end of .ci/passed.
+record() {
+    { sed "/^$1 /d" .ci/passed && echo "$1 $2"; } >"$results/queue"
+    mv "$results/queue" .ci/passed
+    echo "Commit .ci/passed, which now says: $1 $2"
+}
+
 record_passed_shards() {
     local shard commits
     for shard in $(shards); do
         if commits=$(commits_of "$shard"); then
-            sed "/^$shard /d" .ci/passed >"$results/queue"
-            echo "$shard $commits" >>"$results/queue"
-            mv "$results/queue" .ci/passed
-            echo "Shard $shard has passed on $commits; commit .ci/passed"
+            record "$shard" "$commits"
         fi
     done
 }

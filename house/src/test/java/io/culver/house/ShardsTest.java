@@ -67,7 +67,11 @@ class ShardsTest {
     void eachShardGetsItsTurn() {
         assertEquals(
                 List.copyOf(secondsOfShards().keySet()),
-                rows(".ci/passed").stream().map(List::getFirst).sorted().toList(),
+                rows(".ci/passed").stream()
+                        .map(List::getFirst)
+                        .filter(it -> !it.equals("lint"))
+                        .sorted()
+                        .toList(),
                 "each shard needs one line in .ci/passed; a new one comes first, with \"never\"");
     }
 
