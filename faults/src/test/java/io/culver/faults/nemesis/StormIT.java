@@ -25,14 +25,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * A short version of {@code faults/storm}: real processes, a few faults, and the checker at the
  * end.
  */
-@Execution(ExecutionMode.CONCURRENT)
 class StormIT {
     private static final int USERS = 4;
 
