@@ -1090,8 +1090,8 @@
       <id>lint</id>
       <properties>
         <culver.format.phase>process-sources</culver.format.phase>
-        <!-- A regular expression for the names of the files that Error Prone and NullAway check. -->
-        <culver.lint.files>.*</culver.lint.files>
+        <!-- A regular expression for further paths that Error Prone and NullAway leave out. -->
+        <culver.lint.skipped>none</culver.lint.skipped>
       </properties>
       <build>
         <plugins>
@@ -1161,7 +1161,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*|(?!.*/(${culver.lint.files})$).* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingCasesInEnumSwitch:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultLocale:ERROR -Xep:DefaultCharset:ERROR -Xep:StringCaseLocaleUsage:ERROR</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*|${culver.lint.skipped} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingCasesInEnumSwitch:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultLocale:ERROR -Xep:DefaultCharset:ERROR -Xep:StringCaseLocaleUsage:ERROR</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
