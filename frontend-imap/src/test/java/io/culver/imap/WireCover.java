@@ -28,7 +28,8 @@ final class WireCover {
         while (uncovered.values().stream().anyMatch(it -> !it.isEmpty())) {
             var best =
                     Collections.max(
-                            uncovered.entrySet(), Comparator.comparing(it -> it.getValue().size()));
+                            uncovered.entrySet(),
+                            Comparator.comparingInt(it -> it.getValue().size()));
             Set<String> covered = Set.copyOf(best.getValue());
             chosen.add(best.getKey());
             uncovered.values().forEach(it -> it.removeAll(covered));
