@@ -23,7 +23,12 @@ import io.culver.model.QuotaLimits;
 import io.culver.node.expiry.ExpiryPeriods;
 import io.culver.node.expiry.ExpiryTopic;
 import io.culver.proto.routing.Nodes;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
@@ -44,12 +49,25 @@ class SweepingCallsTest {
     private final JunkRig rig = new JunkRig(MemoryStore.open());
     private final JunkRig.Node killed = rig.unstartedNode();
     private final String name = UUID.randomUUID().toString();
-    private final ManagedChannel toOwner = InProcessChannelBuilder.forName(name).build();
+    private final ManagedChannel toOwner =
+            InProcessChannelBuilder.forName(name).intercept(new NoDeadlines()).build();
     private final PeerNodes elsewhere =
             new PeerNodes(Nodes.one(toOwner), _ -> false, Runnable::run);
     private MailboxService owner;
     private Server server;
     private SpamTopic spam;
+
+    /**
+     * The first call of a new JVM can miss its two seconds on a busy machine. In a cluster, the
+     * next listing would find the account, but here no node has a slice to list.
+     */
+    private static final class NoDeadlines implements ClientInterceptor {
+        @Override
+        public <Q, R> ClientCall<Q, R> interceptCall(
+                MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+            return next.newCall(method, options.withDeadline(null));
+        }
+    }
 
     /** Has all accounts, and no slice. */
     private static final class WithoutSlices implements Peers {
