@@ -11,6 +11,7 @@ import io.culver.perf.measure.Sizes;
 import io.culver.perf.report.Growth;
 import io.culver.perf.report.MarkdownTable;
 import io.culver.perf.report.Report;
+import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,12 +20,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each measure that compares servers works, and reports figures. */
-@Tag("slow")
+@Proof
 class MeasuresTest {
     private static final int MESSAGES = 200;
 

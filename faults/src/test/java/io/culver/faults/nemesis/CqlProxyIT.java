@@ -14,11 +14,13 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.culver.perf.server.CqlProxy;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Is in this module to share the Cassandra node of {@link ScaleIT}. */
+@Proof
 class CqlProxyIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

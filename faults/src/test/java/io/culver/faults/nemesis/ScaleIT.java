@@ -8,6 +8,7 @@ import io.culver.perf.scale.ScaleOptions;
 import io.culver.perf.scale.ScaleRun;
 import io.culver.perf.server.CulverBuild;
 import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.proof.Proof;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Small forms of the cases of {@code perf/scale} that need only counts. */
+@Proof
 class ScaleIT {
     @TempDir private Path folder;
 

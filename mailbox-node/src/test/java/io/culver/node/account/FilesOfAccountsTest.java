@@ -230,7 +230,7 @@ class FilesOfAccountsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Proof
     void takesFilesOfAnySizeFromTheOperator() throws IOException {
         String comment = "#" + "x".repeat(140) + "\n";
         String half = comment.repeat(AccountFileLimits.LINES / 2);

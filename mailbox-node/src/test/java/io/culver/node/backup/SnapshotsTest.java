@@ -21,6 +21,7 @@ import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.node.backup.RecordedAccount.Timed;
+import io.culver.testkit.proof.Proof;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -48,7 +48,7 @@ class SnapshotsTest {
     private int lowerFloors;
 
     @Test
-    @Tag("slow")
+    @Proof
     void areSoundAfterTheCut() {
         restoreMany(BackupLimits.OBJECT_DELAY);
         assertEquals(List.of(), damage);
@@ -59,7 +59,7 @@ class SnapshotsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Proof
     void lackObjectsThatAreDeletedWithoutDelay() {
         restoreMany(Duration.ZERO);
         assertNotEquals(List.of(), damage);

@@ -21,6 +21,7 @@ import io.culver.node.objects.domain.Parcel;
 import io.culver.node.objects.read.ObjectReaders;
 import io.culver.storage.codec.SealingKeys;
 import io.culver.testkit.bucket.ObjectFault;
+import io.culver.testkit.proof.Proof;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -28,7 +29,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What moves when, with messages of real sizes. */
@@ -88,7 +88,7 @@ class MoverTest extends MovingNode {
     }
 
     @Test
-    @Tag("slow")
+    @Proof
     void noObjectIsMuchLargerThanSixteenMebibytes() {
         var _ = List.of(add(3, 7 << 20), add(1, 33 << 20), add(1, 100));
         pass(30);

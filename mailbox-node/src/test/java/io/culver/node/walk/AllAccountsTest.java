@@ -18,6 +18,7 @@ import io.culver.model.MailException;
 import io.culver.node.walk.job.AccountJob;
 import io.culver.node.walk.job.News;
 import io.culver.testkit.CountedCalls;
+import io.culver.testkit.proof.Proof;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
 import java.time.Clock;
@@ -35,7 +36,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -144,7 +144,7 @@ class AllAccountsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Proof
     void moreAccountsThanAreSortedAreAllVisited() {
         IntStream.rangeClosed(0, WalkLimits.SORTED).forEach(it -> add("user" + it));
 

@@ -22,6 +22,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.testkit.ManualClock;
+import io.culver.testkit.proof.Proof;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -163,7 +164,7 @@ class PastTest {
     }
 
     @Test
-    @Tag("slow")
+    @Proof
     void smallArchivesAreMergedAndStayReadable() {
         AccountOwner owner = rig.owner();
         rig.create(owner, "a");

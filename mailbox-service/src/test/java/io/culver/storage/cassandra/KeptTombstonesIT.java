@@ -11,6 +11,7 @@ import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.cassandra.CommitLogSync;
 import io.culver.testkit.cassandra.Management;
 import io.culver.testkit.cassandra.NodeSetting;
+import io.culver.testkit.proof.Proof;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * A restore loads files in any order, so an old tombstone may be compacted before the row that it
  * deletes arrives.
  */
+@Proof
 class KeptTombstonesIT {
     private static final List<String> TABLES = List.of("kept", "usual", "released");
 

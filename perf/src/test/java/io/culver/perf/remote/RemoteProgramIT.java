@@ -14,6 +14,7 @@ import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
+import io.culver.testkit.proof.Proof;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
+@Proof
 class RemoteProgramIT {
     private static final String REAL_USER = "load0@example.org";
     private static final String SHORT_DAY = " --messages 25 --warm-up 0 --rate 300 --seconds ";

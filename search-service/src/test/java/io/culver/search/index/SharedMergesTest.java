@@ -8,6 +8,7 @@ import io.culver.mime.text.MailText;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.ModSeq;
+import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -20,7 +21,6 @@ import org.apache.lucene.index.MergeTrigger;
 import org.apache.lucene.index.SegmentInfos;
 import org.apache.lucene.store.FSDirectory;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,7 +55,7 @@ class SharedMergesTest {
 
     /** As on a node with more active accounts than open indexes. */
     @Test
-    @Tag("slow")
+    @Proof
     void mergesAnIndexThatIsClosedAfterEachMessage() throws IOException {
         var other = new BlockedMerge();
         merges.scheduler().merge(other, MergeTrigger.EXPLICIT);

@@ -22,6 +22,7 @@ import io.culver.node.transfer.UnpackAccount;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.FakeRspamd;
 import io.culver.testkit.net.LmtpClient;
+import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -318,6 +319,7 @@ class JmapTogetherTest extends JmapFixture {
 
     /** RFC 8620 §6 */
     @Test
+    @Proof
     void theOldestUploadMakesRoomBeyond500Mebibytes() {
         String oldest = ada.upload("a");
         byte[] largest = new byte[50 << 20];

@@ -22,6 +22,7 @@ import io.culver.testkit.Eventually;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.ReservedPort;
+import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -183,6 +184,7 @@ class LostSiteTest {
     }
 
     @Test
+    @Proof
     void rescuesTwoLostSitesWhoseAddressHasMovedOn() throws Exception {
         int moving = portOf(south);
         south.must("administrator add " + ADA);

@@ -13,6 +13,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.standalone.config.Settings;
 import io.culver.storage.UnusableStoreException;
+import io.culver.testkit.proof.Proof;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Access to a Cassandra that requires a password, and a certificate from clients that use TLS. */
 @Execution(ExecutionMode.CONCURRENT)
+@Proof
 class SecuredCassandraIT {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

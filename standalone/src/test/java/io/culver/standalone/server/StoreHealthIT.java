@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.standalone.config.Settings;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.net.ReservedPort;
+import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The health of a mailbox node while Cassandra hangs, and afterwards. */
 @Execution(ExecutionMode.CONCURRENT)
+@Proof
 class StoreHealthIT {
     private static final Pattern STORE = Pattern.compile("\"store\":\\{[^}]*\"status\":\"(\\w+)\"");
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.standalone.Culver;
 import io.culver.testkit.bucket.FakeS3;
+import io.culver.testkit.proof.Proof;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A bucket's name has two addresses, as with two gateways, and the first is down. */
+@Proof
 class BucketAddressesIT {
     @Test
     void theOtherAddressIsUsed(@TempDir Path folder) throws Exception {

@@ -19,6 +19,7 @@ import io.culver.model.Rights;
 import io.culver.model.RightsChange;
 import io.culver.model.login.Identity;
 import io.culver.node.account.TestNode;
+import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,6 +65,7 @@ class PushGuestsTest extends PushFixture {
     }
 
     @Test
+    @Proof
     void anotherNodePushesToAsManyGuestsAsTheLimitAllows(@TempDir Path data) throws IOException {
         try (var other = new TestNode(data, store, clock)) {
             share(other, Right.LOOKUP, Right.READ, Right.SEEN);
