@@ -14,6 +14,7 @@ import io.culver.model.Rights;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.model.sieve.SeenIds;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
 /** A simple and slow model of an account, which the real one must equal. */
 final class NaiveAccount {
     private static final AnnotationName USE = AnnotationName.SPECIAL_USE;
+    private static final Octets TRASH = Octets.wrap("\\Trash".getBytes(StandardCharsets.US_ASCII));
 
     private final TreeMap<String, Mailbox> mailboxes = new TreeMap<>();
     private final TreeSet<String> subscriptions = new TreeSet<>();
@@ -150,6 +152,9 @@ final class NaiveAccount {
         if (!mailboxes.containsKey(name.value()) || (name.isInbox() && isUse)) {
             return false;
         }
+        if (isUse && (use.equals(TRASH) ? hasOtherUseBelow(name) : isInTrash(name))) {
+            return false;
+        }
         Mailbox mailbox = byName(name);
         for (Mailbox it : mailboxes.values()) {
             if (it != mailbox && isUse && it.annotations.remove(USE, use)) {
@@ -159,6 +164,23 @@ final class NaiveAccount {
         boolean changed = set(request.values(), mailbox.annotations);
         mailbox.highestModSeq = changed ? seq : mailbox.highestModSeq;
         return changed;
+    }
+
+    private Optional<Octets> useOf(String name) {
+        return Optional.ofNullable(mailboxes.get(name)).map(it -> it.annotations.get(USE));
+    }
+
+    /** No mailbox below the trash may have a special use. */
+    private boolean isInTrash(MailboxName name) {
+        return mailboxes.keySet().stream()
+                .filter(it -> name.value().startsWith(it + "/"))
+                .anyMatch(it -> useOf(it).equals(Optional.of(TRASH)));
+    }
+
+    private boolean hasOtherUseBelow(MailboxName name) {
+        return below(name).stream()
+                .flatMap(it -> useOf(it).stream())
+                .anyMatch(it -> !it.equals(TRASH));
     }
 
     private static boolean set(
@@ -209,7 +231,8 @@ final class NaiveAccount {
             move(inbox, byName(to), List.copyOf(inbox.messages.keySet()), seq);
             return true;
         }
-        if (to.isBelow(from)) {
+        boolean movesAUse = useOf(from.value()).isPresent() || hasOtherUseBelow(from);
+        if (to.isBelow(from) || (movesAUse && isInTrash(to))) {
             return false;
         }
         to.parent().ifPresent(it -> create(it, seq));

@@ -40,8 +40,9 @@ class RandomRequestsTest {
         NewSeeds.run(20, this::accountEqualsNaiveOneAndClientsFollow, List::of);
     }
 
+    /** The second seed requests a special use below the trash. */
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2})
+    @ValueSource(longs = {1, 201_497_948})
     void accountEqualsNaiveOneAndClientsFollow(long seed) {
         clients.clear();
         Random random = new Random(seed);
