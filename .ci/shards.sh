@@ -55,9 +55,9 @@ unproved() {
     done <"$plan"
 }
 
-# run_proofs COMMIT: two at a time, as a proof seldom keeps two cores busy. Continues after a failure.
+# run_proofs COMMIT: three at a time, as two leave the cores idle while they wait. Continues after a failure.
 run_proofs() {
-    unproved | CULVER_CI_COMMIT=$1 xargs -r -n 2 -P "${CULVER_CI_LANES:-2}" .ci/proof
+    unproved | CULVER_CI_COMMIT=$1 xargs -r -n 2 -P "${CULVER_CI_LANES:-3}" .ci/proof
 }
 
 # commits_of SHARD: prints the commits on which its proofs have passed; after a resumption these can be several. Fails

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** The list {@code .ci/shards} has each proof once, and each shard fits into a run. */
 class ShardsTest {
-    /** Of both lanes together. */
-    private static final int SHARD_SECONDS = 2_400;
+    /** Of the three lanes together: a quarter of an hour. */
+    private static final int SHARD_SECONDS = 2_700;
 
     private static final Pattern PROOF = Pattern.compile(" *@(Proof|Tag\\(\"proof\"\\))( .*)?");
     private static final Pattern SUPERCLASS =
