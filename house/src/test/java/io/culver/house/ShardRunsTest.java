@@ -95,6 +95,20 @@ class ShardRunsTest {
     }
 
     @Test
+    void aTerminatedRunLeavesNoServer() throws IOException, InterruptedException {
+        write(
+                ".ci/proof",
+                """
+                #!/bin/sh
+                (trap '' TERM && exec 8>target/server && flock 8 && { setsid sleep 600 >/dev/null 2>&1 & })
+                kill "$CULVER_CI_RUN"
+                exec sleep 600
+                """);
+        shell(143, ".ci/run Short");
+        shell(0, "test -f target/server && flock -w 60 target/server true");
+    }
+
+    @Test
     void refusesWhatItCannotRun() throws IOException, InterruptedException {
         assertEquals(
                 ".ci/run: 4 is no shard or class of .ci/shards",
