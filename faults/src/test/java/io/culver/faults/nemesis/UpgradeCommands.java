@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.faults.storm.StormSetting;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.DisableAccountRequest;
 import io.culver.standalone.Culver;
@@ -107,8 +106,8 @@ record UpgradeCommands(EarlierVersion version, ClusterProcess newNode, Path fold
         runEarlier("search status carol");
         runEarlier("search verify carol");
         List<String> accounts = runEarlier("account list").lines().toList();
-        assertTrue(
-                accounts.containsAll(List.of("carol", StormSetting.user(0))), accounts::toString);
+        assertTrue(accounts.contains("carol"), accounts::toString);
+        assertEquals(runNew("account list").output().lines().toList(), accounts);
     }
 
     private String runEarlier(String command) throws IOException, InterruptedException {
