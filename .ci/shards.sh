@@ -40,31 +40,36 @@ tested_commit() {
     fi
 }
 
-# plan_proofs NAME...: shard by shard, so that an interrupted run has completed some, and no two rings of Cassandra
-# nodes meet. The longest proofs of a shard come first, so that no lane is left with one at the end.
+# plan_proofs NAME...: shard by shard, so that an interrupted run has completed some. The longest proofs of a shard come
+# first, so that no lane is left with one at the end.
 plan_proofs() {
     mkdir -p "$results"
     proofs_of "$@" | sort -s -k1,1n -k2,2nr >"$plan"
 }
 
-# Prints the module and class of each planned proof that has not passed.
+# unproved [alone|together]: prints the module and class of each planned proof that has not passed.
 unproved() {
-    local module class
-    while read -r _ _ module class; do
-        [[ -f $results/$class/passed ]] || echo "$module $class"
+    local module class manner
+    while read -r _ _ module class manner; do
+        [[ $manner == alone ]] || manner=together
+        if [[ ! -f $results/$class/passed && $manner == "${1:-$manner}" ]]; then
+            echo "$module $class"
+        fi
     done <"$plan"
 }
 
 # run_proofs COMMIT: three at a time, as two leave the cores idle while they wait. Continues after a failure.
 run_proofs() {
-    unproved | CULVER_CI_COMMIT=$1 xargs -r -n 2 -P "${CULVER_CI_LANES:-3}" .ci/proof
+    unproved together | CULVER_CI_COMMIT=$1 xargs -r -n 2 -P "${CULVER_CI_LANES:-3}" .ci/proof
+    unproved alone | CULVER_CI_COMMIT=$1 xargs -r -n 2 .ci/proof
+    [[ -z $(unproved) ]]
 }
 
 # commits_of SHARD: prints the commits on which its proofs have passed; after a resumption these can be several. Fails
 # if one has not passed, or only with uncommitted changes.
 commits_of() {
     local class commit commits=()
-    while read -r _ _ _ class; do
+    while read -r _ _ _ class _; do
         [[ -f $results/$class/passed ]] && read -r commit _ <"$results/$class/passed" || return 1
         [[ $commit != changed ]] || return 1
         [[ " ${commits[*]} " == *" $commit "* ]] || commits+=("$commit")
@@ -91,7 +96,7 @@ record_passed_shards() {
 # Names what is left to do: proofs that have not passed, and times in .ci/shards that are outdated.
 report_proofs() {
     local shard expected class commit seconds unfinished=0 is_changed=
-    while read -r shard expected _ class; do
+    while read -r shard expected _ class _; do
         if [[ -f $results/$class/passed ]]; then
             read -r commit seconds <"$results/$class/passed"
             [[ $commit != changed ]] || is_changed=yes

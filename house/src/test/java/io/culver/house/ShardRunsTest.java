@@ -73,7 +73,7 @@ class ShardRunsTest {
         write("p.Long", "");
         shell(0, COMMIT);
         String broken = head();
-        shell(123, ".ci/run all");
+        shell(1, ".ci/run all");
         assertEquals(List.of("p.Always", "p.Long", "p.Short", "p.Two", "p.Three"), ran());
         assertEquals(
                 List.of("1 never", "always " + broken, "2 " + broken, "3 " + broken), passed());
@@ -106,6 +106,16 @@ class ShardRunsTest {
                 """);
         shell(143, ".ci/run Short");
         shell(0, "test -f target/server && flock -w 60 target/server true");
+    }
+
+    @Test
+    void aProofThatNeedsTheMachineWaitsForAllOthers() throws IOException, InterruptedException {
+        write(".ci/shards", "1 9 m p.Ring alone\n1 5 m p.Short\n2 1 m p.Two");
+        write("p.Two", "");
+        shell(0, COMMIT);
+        shell(1, "CULVER_CI_LANES=3 .ci/run all");
+        assertEquals(2, ran().indexOf("p.Ring"));
+        assertEquals("1 " + head(), passed().getLast());
     }
 
     @Test

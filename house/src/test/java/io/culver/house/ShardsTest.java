@@ -78,7 +78,8 @@ class ShardsTest {
     private Map<String, Integer> secondsOfShards() {
         Map<String, Integer> seconds = new TreeMap<>();
         for (List<String> row : rows(".ci/shards")) {
-            seconds.merge(row.get(0), Integer.parseInt(row.get(1)), Integer::sum);
+            int lanes = row.getLast().equals("alone") ? 3 : 1;
+            seconds.merge(row.get(0), lanes * Integer.parseInt(row.get(1)), Integer::sum);
         }
         return seconds;
     }
