@@ -257,6 +257,7 @@ class DeliveryTest {
     }
 
     @Test
+    @Tag("slow")
     void answersEachOfManyRecipients() throws IOException {
         var commands = new StringBuilder("MAIL FROM:<>\r\n");
         for (int i = 0; i < 1000; i++) {

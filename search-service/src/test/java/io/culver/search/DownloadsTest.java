@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,7 @@ class DownloadsTest {
     }
 
     @Test
+    @Tag("slow")
     void readsOnlyAPartOfALargeCopy() throws IOException {
         var random = new SplittableRandom(1);
         for (int i = 0; i < 200; i++) {

@@ -100,6 +100,7 @@ class SearchServiceTest {
     }
 
     @Test
+    @Tag("slow")
     void indexesNewMessagesWithMuchText() {
         assertFound(ANNE, subject("one"), feed.append(ANNE, "Subject: one\r\n\r\n"), 1);
         String text = "many words ".repeat(60_000);

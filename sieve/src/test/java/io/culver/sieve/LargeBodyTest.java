@@ -37,6 +37,7 @@ class LargeBodyTest {
     }
 
     @Test
+    @Tag("slow")
     void aLongListOfWordsIsCheap() {
         assertEquals(
                 "store INBOX\n",

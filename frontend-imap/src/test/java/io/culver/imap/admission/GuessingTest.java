@@ -174,6 +174,7 @@ class GuessingTest {
 
     /** 250 of them have logged in there before, 49 have not; one has an infected computer. */
     @Test
+    @Tag("slow")
     void admitsThreeHundredColleaguesBesideAnInfectedComputer() {
         for (int i = 0; i < 250; i++) {
             assertEquals(Duration.ZERO, logIn(OFFICE, "colleague" + i));

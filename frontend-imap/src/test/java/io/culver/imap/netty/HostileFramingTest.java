@@ -95,6 +95,7 @@ class HostileFramingTest {
 
     @ParameterizedTest
     @MethodSource("survivable")
+    @Tag("slow")
     void refusesAndContinues(boolean isTls, String sent, String answer) {
         try (ImapClient client = connect(isTls)) {
             client.send(sent.getBytes(ISO_8859_1));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -290,6 +291,7 @@ class SharedMailboxesTest {
 
     /** One upload has 1,000 messages at most. */
     @Test
+    @Tag("slow")
     void copiesManyMessagesToAnotherAccountOrNone() {
         share("INBOX", "lr");
         owner.command("SELECT INBOX").orThrow();

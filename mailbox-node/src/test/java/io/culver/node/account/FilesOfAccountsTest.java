@@ -104,6 +104,7 @@ class FilesOfAccountsTest {
     }
 
     @Test
+    @Tag("slow")
     void continuesWhereItWasInterrupted() throws IOException {
         var operation = AddAccounts.of(lines(300), Optional.empty(), false);
 

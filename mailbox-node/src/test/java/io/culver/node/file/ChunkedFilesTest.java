@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ class ChunkedFilesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, FileLimits.CHUNK_OCTETS, 65 * FileLimits.CHUNK_OCTETS + 1})
+    @Tag("slow")
     void returnsWhatWasWritten(int size) throws IOException {
         byte[] octets = new byte[size];
         new SplittableRandom(2).nextBytes(octets);

@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -255,6 +256,7 @@ class AddHoldTest extends MatterRig {
     }
 
     @Test
+    @Tag("slow")
     void aDomainsBoundsDoNotBlockTheOperator() {
         for (int i = 0; i < HoldLimits.HOLDS; i++) {
             hold("a" + i + "@a.example", ADA);

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damage, keys, and the objects that stay or go. */
@@ -51,6 +52,7 @@ class ParcelUpkeepTest extends MovingNode {
     }
 
     @Test
+    @Tag("slow")
     void aLostParcelIsDamageAndAnEmptyBucketIsNot() {
         EmailId email = add(255, 100).getFirst();
         pass(9);

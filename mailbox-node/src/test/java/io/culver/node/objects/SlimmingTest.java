@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When metas become slim, and where the whole ones then come from. */
@@ -142,6 +143,7 @@ class SlimmingTest extends MovingNode {
     }
 
     @Test
+    @Tag("slow")
     void aPageOfWholeMetasIsBounded() {
         mail.rareValue = "x".repeat(60_000);
         List<EmailId> emails = add(80, 1);

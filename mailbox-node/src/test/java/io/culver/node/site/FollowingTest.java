@@ -294,6 +294,7 @@ class FollowingTest extends FollowedPrimary {
     }
 
     @Test
+    @Tag("slow")
     void anInterruptedReinitHasStoredItsPosition() {
         var _ = pair(0);
         for (int i = 0; i < 1_000; i++) {

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Accounts that take longer than a pass waits. */
@@ -126,6 +127,7 @@ class LongTurnsTest extends FollowedPrimary {
     }
 
     @Test
+    @Tag("slow")
     void fewTurnsAreDetachedAndEachEndsAfterAMessage() {
         List<AccountId> all = pair(SiteLimits.DETACHED + 1);
         all.forEach(it -> primary.deliver(it, text(SiteLimits.BROUGHT_CONTENTS)));
@@ -156,6 +158,7 @@ class LongTurnsTest extends FollowedPrimary {
     }
 
     @Test
+    @Tag("slow")
     void aSlowStoreLeavesOutOnlyALargeAccount() {
         List<AccountId> all = pair(20);
         while (primary.state(ADA).messageCount() <= SiteLimits.SMALL_ACCOUNT) {

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -278,6 +279,7 @@ class RescuedAccessTest extends Takeover {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void theLatestPasswordPrevailsInAnyOrderOfRescues(boolean isOldestFirst) {
         takeOver();
         old.core
@@ -373,6 +375,7 @@ class RescuedAccessTest extends Takeover {
     }
 
     @Test
+    @Tag("slow")
     void writesAllCommandsAndNamesFailuresBeyondTheBounds() {
         List<AccountId> many =
                 IntStream.rangeClosed(0, RescueLimits.NAMED)

@@ -162,6 +162,7 @@ class RescuedMailTest extends Takeover {
 
     @ParameterizedTest
     @ValueSource(ints = {1, RescueLimits.UNREADABLE + 1})
+    @Tag("slow")
     void unreadableMessagesComeLater(int count) {
         takeOver();
         lose(count);

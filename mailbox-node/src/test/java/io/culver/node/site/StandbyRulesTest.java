@@ -57,6 +57,7 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -385,6 +386,7 @@ class StandbyRulesTest {
     }
 
     @Test
+    @Tag("slow")
     void followsArchivesAndLargeMessages() {
         primary.deliver(ADA, "Subject: large\r\n\r\n" + "line of text\r\n".repeat(400_000));
         for (int i = 0; i < 7_000; i++) {
@@ -418,6 +420,7 @@ class StandbyRulesTest {
     }
 
     @Test
+    @Tag("slow")
     void idlePassesDoNotGrowWithTheAccounts() {
         List<String> few = callsOfAPass();
         IntStream.range(3, 300)

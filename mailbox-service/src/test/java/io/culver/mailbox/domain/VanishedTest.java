@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Expunged messages. RFC 7162 §3.2.6; rule K11 */
@@ -129,6 +130,7 @@ class VanishedTest {
      * existing one, also for a mailbox that was loaded from a checkpoint.
      */
     @RepeatedTest(10)
+    @Tag("slow")
     void reportsEveryExpungedAndNoExistingMessage(RepetitionInfo seed) {
         Random random = new Random(seed.getCurrentRepetition());
         Story story = Story.with("a", "b");

@@ -35,6 +35,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -98,6 +99,7 @@ class OverloadTest {
     }
 
     @Test
+    @Tag("slow")
     void refusesWithATimeToWaitAndServesAgainAfterwards() {
         for (int i = 0; i < WorkLimits.LEAST_SLOTS; i++) {
             var user = Optional.of(new AccountId(UUID.randomUUID()));

@@ -27,6 +27,7 @@ import java.util.Properties;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Compares our parser with Angus Mail on generated mail: same parts, types, encodings, sizes and
@@ -38,6 +39,7 @@ class SecondOpinionTest {
     private static final Session SESSION = Session.getInstance(new Properties());
 
     @RepeatedTest(5)
+    @Tag("slow")
     void agreesWithAngusMail(RepetitionInfo seed) throws IOException, MessagingException {
         var generator = new MailGenerator(new SplittableRandom(seed.getCurrentRepetition()));
         for (int i = 0; i < MESSAGES; i++) {

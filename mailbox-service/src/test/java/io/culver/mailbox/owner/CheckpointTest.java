@@ -40,6 +40,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -120,6 +121,7 @@ class CheckpointTest {
     }
 
     @Test
+    @Tag("slow")
     void keepsTheLogShortAndDeletesUnusedObjects() {
         ManualClock clock = new ManualClock();
         AccountOwner owner = rig.retaining(Duration.ZERO).with(clock).owner();

@@ -47,6 +47,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Deliveries to accounts that are not in memory. */
@@ -269,6 +270,7 @@ class OutlineTest {
     }
 
     @Test
+    @Tag("slow")
     void anAccountWhoseOutlineOutgrowsTheLimitIsLoaded() {
         store();
         AccountOwner owner = rig.owner();

@@ -32,6 +32,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes sweep their slices of the directory as the clock says, at a limited rate. */
@@ -157,6 +158,7 @@ class SweepRoundsTest {
     }
 
     @Test
+    @Tag("slow")
     void estimatesALargeShare() {
         var random = new Random(1);
         for (int i = ACCOUNTS.size(); i < 30_000; i++) {
@@ -204,6 +206,7 @@ class SweepRoundsTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeThatRestartsEachHourCompletesTheRound() {
         for (int hour = 0; hour < 6; hour++) {
             runFor(Duration.ofMinutes(50));
@@ -214,6 +217,7 @@ class SweepRoundsTest {
     }
 
     @Test
+    @Tag("slow")
     void aNodeThatRunsAtTheSameHoursEachDayReachesAllAccounts() {
         for (int day = 0; day < 5; day++) {
             runFor(Duration.ofHours(2));

@@ -29,6 +29,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -141,6 +142,7 @@ abstract class BucketContract {
     }
 
     @Test
+    @Tag("slow")
     void listsMoreThanAPageInOrder() throws InterruptedException, ExecutionException {
         List<Bucket.Listed> expected =
                 IntStream.range(0, 1003)

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,7 @@ class DamagedLogTest {
     }
 
     @Test
+    @Tag("slow")
     void noFlippedBitLooksLikeATornEnd() throws IOException {
         long last = ends.get(ends.size() - 2);
         for (long at = 0; at < ends.getLast(); at += isNearAHeader(at) ? 1 : 17) {

@@ -21,6 +21,7 @@ import org.apache.lucene.index.MergeTrigger;
 import org.apache.lucene.index.SegmentInfos;
 import org.apache.lucene.store.FSDirectory;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class SharedMergesTest {
     private final SharedMerges merges = new SharedMerges();
 
     @Test
+    @Tag("slow")
     void addingMergesAndSearchingDoesNot() throws IOException {
         var other = new BlockedMerge();
         merges.scheduler().merge(other, MergeTrigger.EXPLICIT);

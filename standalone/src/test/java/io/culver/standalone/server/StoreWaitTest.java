@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.ConnectException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which failures to open a store are waited for. */
@@ -39,6 +40,7 @@ class StoreWaitTest {
     }
 
     @Test
+    @Tag("slow")
     void repeatsFirstReadsAndKeepsTheGaugesOfTheLastAttempt() {
         var meters = new SimpleMeterRegistry();
         Gauge.builder("earlier", () -> 7).register(meters);

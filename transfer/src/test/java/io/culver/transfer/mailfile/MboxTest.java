@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +130,7 @@ class MboxTest {
     }
 
     @Test
+    @Tag("slow")
     void keepsAMessageThatIsLargerThanItsBuffer() throws IOException {
         String text = "A: 1\n\n" + ("x".repeat(70) + "\n").repeat(MessageBuffer.IN_MEMORY / 70);
         Collected found = read("From a\n" + text + "\nFrom b\nB: 2\n");

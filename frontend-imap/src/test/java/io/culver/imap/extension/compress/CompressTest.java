@@ -193,6 +193,7 @@ class CompressTest {
 
     /** Less than 64 KiB that inflate to a line of 50 MiB, which is refused like any long line. */
     @Test
+    @Tag("slow")
     void closesTheConnectionForADecompressionBomb() {
         byte[] bomb = deflated("A".repeat(50 * MEBIBYTE).getBytes(US_ASCII));
         assertTrue(bomb.length < 64 * 1024, () -> "octets: " + bomb.length);
@@ -223,6 +224,7 @@ class CompressTest {
 
     /** Many commands in few compressed octets are answered in order. */
     @Test
+    @Tag("slow")
     void answersManyCommandsOutOfFewOctets() {
         byte[] commands = deflated("a NOOP\r\n".repeat(20_000).getBytes(US_ASCII));
         try (ImapClient client = compressed()) {

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many sessions of an account are notified of one change with few calls. */
@@ -25,6 +26,7 @@ class IdleManySessionsTest {
 
     /** NOTIFY needs at most three calls for the account, and none for the counters of a mailbox. */
     @Test
+    @Tag("slow")
     void notifySharesOneCall() {
         List<ImapClient> clients = new ArrayList<>();
         try (CulverHost host = new CulverHost(Optional.empty())) {

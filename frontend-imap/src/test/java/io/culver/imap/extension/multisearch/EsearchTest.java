@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ class EsearchTest {
     }
 
     @Test
+    @Tag("slow")
     void searchesHundredsOfMailboxesWithOneCall() {
         for (int i = 0; i < MAILBOXES; i++) {
             fill("box" + i, i % 2 == 0 ? "even" : "odd");

@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -159,6 +160,7 @@ class SharedPositionsTest {
     }
 
     @RepeatedTest(40)
+    @Tag("slow")
     void whatIsUnsentOrCanStillBeAppendedHasAPosition(RepetitionInfo seed) {
         random.setSeed(seed.getCurrentRepetition());
         IntStream.range(0, 3).forEach(_ -> nodes.add(newNode()));

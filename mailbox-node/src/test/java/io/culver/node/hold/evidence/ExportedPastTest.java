@@ -46,6 +46,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ExportedPastTest extends OneCustodian {
@@ -171,6 +172,7 @@ class ExportedPastTest extends OneCustodian {
     }
 
     @Test
+    @Tag("slow")
     void writesNoPartOfALargeMessageThatIsDamaged() {
         String large =
                 mail("large") + "0123456789abcd\r\n".repeat(EvidenceLimits.BUFFERED_OCTETS / 16);
