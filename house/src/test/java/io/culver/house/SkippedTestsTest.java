@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,24 @@ class SkippedTestsTest {
             "<skipped>org.opentest4j.TestAbortedException: Assumption failed: %s\n\tat Some.where</skipped>";
 
     @TempDir private Path reports;
+
+    /** Surefire's reports have no line for a factory whose own assumption fails. */
+    @Test
+    void noTestFactoryHasAnAssumption() {
+        SourceTree tree = SourceTree.here();
+        List<String> found = new ArrayList<>();
+        for (Path file : tree.javaFiles()) {
+            boolean isFactory = false;
+            for (String line : SourceTree.lines(file)) {
+                isFactory = line.equals("    @TestFactory") || (isFactory && !line.equals("    }"));
+                if (isFactory && line.matches(".*\\b(assume\\w+|abort)\\(.*")) {
+                    found.add(tree.name(file));
+                }
+            }
+        }
+        assertEquals(
+                List.of(), found, "assume it in @BeforeAll, or in a method that the tests call");
+    }
 
     @Test
     void aLineExplainsOnlyItsClassAndReason() throws IOException {

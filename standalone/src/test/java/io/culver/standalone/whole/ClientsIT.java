@@ -129,7 +129,6 @@ class ClientsIT {
     @TestFactory
     @Execution(ExecutionMode.SAME_THREAD)
     List<DynamicTest> everyClientPasses() throws IOException {
-        assumeTrue(isInstalled("python3"), "the scripts need python3, which is not installed");
         List<DynamicTest> tests = new ArrayList<>();
         for (String client : clients()) {
             tests.add(dynamicTest(client, () -> run(client)));
@@ -149,6 +148,7 @@ class ClientsIT {
     }
 
     private static void run(String client) throws IOException, InterruptedException {
+        assumeTrue(isInstalled("python3"), "the scripts need python3, which is not installed");
         Path log = folder.resolve(client + ".log");
         var runner =
                 new ProcessBuilder(
