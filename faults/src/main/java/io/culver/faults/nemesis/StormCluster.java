@@ -8,7 +8,6 @@ import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.disk.PowerCutDisk;
 import io.culver.testkit.net.ReservedPort;
-import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -231,7 +230,7 @@ public final class StormCluster implements AutoCloseable {
                             keyspace: %s
                             replication-factor: %d
                         """,
-                        setting.warmsUp() && ProofSize.isFull(),
+                        setting.warmsUp(),
                         setting.isEmbedded() ? "embedded" : "cassandra",
                         data(role, number),
                         imapPorts.get(imap),

@@ -24,13 +24,16 @@ import org.junit.jupiter.api.io.TempDir;
 class StormIT {
     @TempDir private Path folder;
 
-    /** After F6, all acknowledged changes are read by processes that have only the store. */
+    /**
+     * After F6, all acknowledged changes are read by processes that have only the store. These warm
+     * up, as they do by default and in no other small proof.
+     */
     @Test
     @Proof
     void nothingIsViolatedWhenNodesArePausedAndKilled() throws Exception {
         new BriefStorm(folder)
                 .assertNoViolation(
-                        new ClusterSetting(1, 2, 1, 2, false),
+                        new ClusterSetting(1, 2, 1, 2, true),
                         List.of(Fault.F20, Fault.F21, Fault.F2, Fault.F6),
                         Duration.ofSeconds(2),
                         Duration.ofSeconds(3));
