@@ -1,6 +1,7 @@
 package io.culver.house;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -41,7 +42,7 @@ class ShardRunsTest {
         for (String name : List.of(".ci/programs.sh", ".mvn/jdk.sh", "mvnw")) {
             write(name, "#!/bin/sh");
         }
-        for (String name : List.of(".ci/run", ".ci/shards.sh")) {
+        for (String name : List.of(".ci/run", ".ci/processes.sh", ".ci/shards.sh")) {
             write(name, Files.readString(SourceTree.here().root().resolve(name)));
         }
         shell(0, "chmod +x mvnw .ci/run .ci/proof && git init -q && " + COMMIT);
@@ -126,8 +127,8 @@ class ShardRunsTest {
         assertEquals(
                 List.of(".ci/run: there is no run to resume in this checkout"),
                 shell(2, ".ci/run resume"));
-        assertEquals(
-                List.of(".ci/run: another run uses this checkout"),
+        assertLinesMatch(
+                List.of(".ci/run: another run uses this checkout; .* end them: [0-9 ]+"),
                 shell(2, "mkdir target && flock target/ci.lock .ci/run 1"));
     }
 
