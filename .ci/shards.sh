@@ -4,6 +4,14 @@
 results=target/reports/proofs
 plan=$results/plan
 
+# What a resumed run takes over: the seed, and the names of the shards and classes.
+request=$results/request
+
+refuse() {
+    echo "$0: $1" >&2
+    exit 2
+}
+
 without_comments() {
     grep -v -e '^#' -e '^$' "$1"
 }
@@ -29,6 +37,13 @@ turn() {
         days=$((($(git log -1 --format=%ct) - recorded) / 86400))
     fi
     echo "${queue[days % ${#queue[@]}]}"
+}
+
+# Prints the first of the new seeds. The same sources get the same ones, also after a rebase.
+seed() {
+    local seed=${CULVER_CI_SEED:-$((16#$(git rev-parse 'HEAD^{tree}' | cut -c1-7)))}
+    [[ $seed =~ ^(0|[1-9][0-9]{0,8})$ ]] || refuse "CULVER_CI_SEED is no number below a billion: $seed"
+    echo "$seed"
 }
 
 # Prints the commit that the working tree equals, or else "changed".
@@ -58,10 +73,11 @@ unproved() {
     done <"$plan"
 }
 
-# run_proofs COMMIT: three at a time, as two leave the cores idle while they wait. Continues after a failure.
+# run_proofs COMMIT SEED: three at a time, as two leave the cores idle while they wait. Continues after a failure.
 run_proofs() {
-    unproved together | CULVER_CI_COMMIT=$1 xargs -r -n 2 -P "${CULVER_CI_LANES:-3}" .ci/proof
-    unproved alone | CULVER_CI_COMMIT=$1 xargs -r -n 2 .ci/proof
+    local -x CULVER_CI_COMMIT=$1 CULVER_CI_SEED=$2
+    unproved together | xargs -r -n 2 -P "${CULVER_CI_LANES:-3}" .ci/proof
+    unproved alone | xargs -r -n 2 .ci/proof
     [[ -z $(unproved) ]]
 }
 

@@ -25,6 +25,7 @@ class ShardRunsTest {
             """
             #!/bin/sh
             echo "$2" >>target/ran
+            echo "$CULVER_CI_SEED" >>target/seeds
             mkdir -p "target/reports/proofs/$2"
             [ ! -f "$2" ] && echo "$CULVER_CI_COMMIT 1" >"target/reports/proofs/$2/passed"
             """;
@@ -120,9 +121,21 @@ class ShardRunsTest {
     }
 
     @Test
+    void aResumedRunKeepsItsSeedAndTakesNewProofs() throws IOException, InterruptedException {
+        write("p.Two", "");
+        shell(1, COMMIT + " && .ci/run 2");
+        shell(0, "rm p.Two && echo '2 1 m p.New' >>.ci/shards && " + COMMIT + " && .ci/run resume");
+
+        assertEquals(List.of("p.Two", "p.Two", "p.New"), ran());
+        assertEquals(1, shell(0, "sort -u target/seeds").size());
+        shell(0, ".ci/run 2");
+        assertEquals(2, shell(0, "sort -u target/seeds").size());
+    }
+
+    @Test
     void refusesWhatItCannotRun() throws IOException, InterruptedException {
         assertEquals(
-                ".ci/run: 4 is no shard or class of .ci/shards",
+                ".ci/run: '4' is no shard or class of .ci/shards",
                 shell(2, ".ci/run 1 4").getFirst());
         assertEquals(
                 List.of(".ci/run: there is no run to resume in this checkout"),
@@ -156,6 +169,7 @@ class ShardRunsTest {
 
     private List<String> shell(int status, String script) throws IOException, InterruptedException {
         var shell = new ProcessBuilder("bash", "-c", script);
+        shell.environment().remove("CULVER_CI_SEED");
         shell.environment().put("CULVER_CI_LANES", "1");
         Process process = shell.directory(checkout.toFile()).redirectErrorStream(true).start();
         List<String> lines = process.inputReader().lines().toList();
