@@ -16,6 +16,20 @@ without_comments() {
     grep -v -e '^#' -e '^$' "$1"
 }
 
+# Refuses a mistyped line or number now, as a run would meet it only after its build.
+check_input() {
+    local wrong module
+    if wrong=$(grep -HnvE '^(#.*|(always|[0-9]+) +[0-9]+ +[a-z-]+ +[A-Za-z0-9.]+( +alone)? *|)$' .ci/shards); then
+        refuse "expected SHARD SECONDS MODULE CLASS [alone] in $wrong"
+    fi
+    for module in $(without_comments .ci/shards | awk '{ print $3 }'); do
+        [[ -d $module ]] || refuse ".ci/shards names the module $module, which does not exist"
+    done
+    wrong=$(comm -3 <(shards | sort) <(without_comments .ci/passed | awk '$1 != "lint" { print $1 }' | sort) | xargs)
+    [[ -z $wrong ]] || refuse ".ci/passed needs one line for each shard, such as '7 never', and no other; see: $wrong"
+    [[ ${CULVER_CI_LANES:-3} =~ ^[1-9][0-9]*$ ]] || refuse "CULVER_CI_LANES is no positive number: $CULVER_CI_LANES"
+}
+
 shards() {
     without_comments .ci/shards | awk '!seen[$1]++ { print $1 }'
 }

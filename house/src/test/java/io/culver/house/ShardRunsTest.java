@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script {@code .ci/run}, in a repository of its own whose proofs are scripts. */
 @Tag("slow")
@@ -40,6 +42,7 @@ class ShardRunsTest {
         write(".ci/passed", "always never\n1 never\n2 never\n3 never");
         write(".ci/proof", PROOF);
         write(".gitignore", "target");
+        write("m/pom.xml", "");
         for (String name : List.of(".ci/programs.sh", ".mvn/jdk.sh", "mvnw")) {
             write(name, "#!/bin/sh");
         }
@@ -113,6 +116,7 @@ class ShardRunsTest {
     @Test
     void aProofThatNeedsTheMachineWaitsForAllOthers() throws IOException, InterruptedException {
         write(".ci/shards", "1 9 m p.Ring alone\n1 5 m p.Short\n2 1 m p.Two");
+        write(".ci/passed", "1 never\n2 never");
         write("p.Two", "");
         shell(0, COMMIT);
         shell(1, "CULVER_CI_LANES=3 .ci/run all");
@@ -143,6 +147,23 @@ class ShardRunsTest {
         assertLinesMatch(
                 List.of(".ci/run: another run uses this checkout; .* end them: [0-9 ]+"),
                 shell(2, "mkdir target && flock target/ci.lock .ci/run 1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "echo 1 5 m p.Ring alon >>.ci/shards; .ci/run 1, .ci/shards:6:1 5 m p.Ring alon",
+        "echo 1 m p.New >>.ci/shards; .ci/run 1, .ci/shards:6:1 m p.New",
+        "echo 1 5 n p.New >>.ci/shards; .ci/run 1, the module n",
+        "echo 77 never >>.ci/passed; .ci/run 1, see: 77",
+        ": >.ci/passed; .ci/run 1, see: 1 2 3 always",
+        "CULVER_CI_SEED=12x .ci/run 1, CULVER_CI_SEED is no number",
+        "CULVER_CI_LANES=x .ci/run 1, CULVER_CI_LANES is no positive number",
+        ".ci/run \"\", is no shard or class"
+    })
+    void namesATypoBeforeItBuilds(String script, String cause)
+            throws IOException, InterruptedException {
+        String refusal = shell(2, script).getFirst();
+        assertTrue(refusal.contains(cause), refusal);
     }
 
     private String turn() throws IOException, InterruptedException {

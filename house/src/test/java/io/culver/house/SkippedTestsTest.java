@@ -1,5 +1,6 @@
 package io.culver.house;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +35,15 @@ class SkippedTestsTest {
         }
         assertEquals(
                 List.of(), found, "assume it in @BeforeAll, or in a method that the tests call");
+    }
+
+    @Test
+    void eachLineOfTheListIsARegularExpression() {
+        for (String line : SourceTree.lines(SourceTree.here().root().resolve(".ci/skips"))) {
+            if (!line.startsWith("#")) {
+                assertDoesNotThrow(() -> Pattern.compile(line), ".ci/skips: " + line);
+            }
+        }
     }
 
     @Test
