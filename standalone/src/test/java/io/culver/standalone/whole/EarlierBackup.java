@@ -10,7 +10,6 @@ import io.culver.testkit.cassandra.NodeSetting;
 import io.culver.testkit.cassandra.OperatorPrograms;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
-import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -19,18 +18,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** An earlier version stores mail in Cassandra and takes a backup. This version restores it. */
-@Proof
-class EarlierBackupIT {
+/**
+ * An earlier version stores mail in Cassandra and takes a backup. This version restores it. Each
+ * release has its own class, so that they run side by side, in the shards that build them.
+ */
+abstract class EarlierBackup {
     private final int port = CulverProcess.freePort();
     @TempDir private Path folder;
 
-    @ParameterizedTest
-    @CsvSource({"THIRD, false", "FOURTH, false", "FOURTH, true", "FIFTH, false", "FIFTH, true"})
-    void itsMailComesBackWhole(EarlierVersion version, boolean isShared) throws Exception {
+    void assertMailComesBackWhole(EarlierVersion version, boolean isShared) throws Exception {
         Path earlier = version.checkout();
         var programs = new OperatorPrograms(folder.resolve("programs"));
         var setting =
