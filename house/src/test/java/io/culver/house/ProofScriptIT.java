@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Tags;
@@ -22,6 +23,11 @@ class ProofScriptIT {
     static final class Sample {
         @Test
         void endsAsItIsTold() {
+            assertEquals(
+                    List.of(),
+                    System.getenv().keySet().stream()
+                            .filter(it -> it.startsWith("CULVER_CI"))
+                            .toList());
             switch (System.getProperty("end", "pass")) {
                 case "fail" -> throw new AssertionError("as told");
                 case "skip" -> Assumptions.abort("as told");

@@ -106,7 +106,7 @@ class ShardRunsTest {
                 """
                 #!/bin/sh
                 (trap '' TERM && exec 8>target/server && flock 8 && { setsid sleep 600 >/dev/null 2>&1 & })
-                kill "$CULVER_CI_RUN"
+                kill "$CI_RUN_PID"
                 exec sleep 600
                 """);
         shell(143, ".ci/run Short");
@@ -190,7 +190,6 @@ class ShardRunsTest {
 
     private List<String> shell(int status, String script) throws IOException, InterruptedException {
         var shell = new ProcessBuilder("bash", "-c", script);
-        shell.environment().remove("CULVER_CI_SEED");
         shell.environment().put("CULVER_CI_LANES", "1");
         Process process = shell.directory(checkout.toFile()).redirectErrorStream(true).start();
         List<String> lines = process.inputReader().lines().toList();
