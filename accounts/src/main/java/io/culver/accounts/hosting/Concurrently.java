@@ -1,6 +1,7 @@
 package io.culver.accounts.hosting;
 
 import io.culver.accounts.limits.DomainLimits;
+import io.culver.storage.WritePermit;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
@@ -12,10 +13,12 @@ final class Concurrently {
 
     /** The results in the order of the values. */
     static <T, R> List<R> map(Collection<T> values, Function<T, R> step) {
+        WritePermit permit = WritePermit.current();
+        Function<T, R> permitted = it -> permit.get(() -> step.apply(it));
         return values.size() == 1
                 ? values.stream().map(step).toList()
                 : values.stream()
-                        .gather(Gatherers.mapConcurrent(DomainLimits.AT_ONCE, step))
+                        .gather(Gatherers.mapConcurrent(DomainLimits.AT_ONCE, permitted))
                         .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.culver.accounts.store;
 
+import io.culver.storage.WritePermit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ public final class CombinedChanges<K, C> {
 
     private final class Group {
         private final List<C> changes = new ArrayList<>();
+        private final List<WritePermit> permits = new ArrayList<>();
         private boolean isTaken;
         private Optional<RuntimeException> failure = Optional.empty();
     }
@@ -60,6 +62,7 @@ public final class CombinedChanges<K, C> {
 
         private synchronized Group join(C change) {
             open.changes.add(change);
+            open.permits.add(WritePermit.current());
             return open;
         }
 
@@ -69,12 +72,13 @@ public final class CombinedChanges<K, C> {
         }
 
         void write(K key, C change) {
+            WritePermit.current().require(); // or it would make the others fail
             Group group = join(change);
             turn.lock();
             try {
                 if (!group.isTaken) {
                     closeGroup();
-                    writer.accept(key, group.changes);
+                    WritePermit.allOf(group.permits).run(() -> writer.accept(key, group.changes));
                 }
             } catch (RuntimeException e) {
                 group.failure = Optional.of(e);

@@ -9,6 +9,7 @@ import io.culver.node.api.Field;
 import io.culver.node.api.Operation;
 import io.culver.node.api.RawJson;
 import io.culver.node.api.RecordJson;
+import io.culver.storage.WritePermit;
 import io.grpc.Context;
 import java.time.Duration;
 import java.util.List;
@@ -183,7 +184,15 @@ final class Run implements Continuation {
                                         "its caller may no longer log in"));
         node.access().check(operation, caller);
         runsFor = caller;
-        latest = node.dispatcher().run(operation, caller, this, this::report);
+        var permit = new WritePermit(this::requireClaim, () -> {});
+        latest = permit.get(() -> node.dispatcher().run(operation, caller, this, this::report));
+    }
+
+    private void requireClaim() {
+        checkClaim();
+        if (stop.get() == Stop.LOST) {
+            throw new MailException(MailError.UNAVAILABLE, "Another node continues the task");
+        }
     }
 
     private void report(Record progress) {

@@ -9,6 +9,7 @@ import io.culver.model.Attempt;
 import io.culver.model.EmailId;
 import io.culver.model.Lives;
 import io.culver.model.OpId;
+import io.culver.storage.WritePermit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,8 @@ final class AccountRequests {
         PendingRequest pending = pending(attempt, actor, request);
         executing.incrementAndGet();
         try {
-            queue.run(pending);
+            // The commit may have requests of others. Each has its own permit.
+            WritePermit.NONE.run(() -> queue.run(pending));
             return damaged.watch(account, pending::await);
         } finally {
             executing.decrementAndGet();
@@ -75,6 +77,8 @@ final class AccountRequests {
                         .map(it -> pending(Attempt.first(newOp()), new Actor.Owner(), it))
                         .toList();
         all.forEach(queue::add);
+        all.forEach(PendingRequest::awaitEnd); // none may be committed after a failure is reported
+
         all.forEach(it -> damaged.watch(account, it::await));
     }
 

@@ -9,6 +9,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Origin;
 import io.culver.proto.log.LogFacts;
+import io.culver.storage.WritePermit;
 import io.opentelemetry.context.Context;
 import java.time.Instant;
 import java.util.Optional;
@@ -29,6 +30,7 @@ final class PendingRequest {
     private final Optional<CallOrigin.ConsoleUser> consoleUser = CallOrigin.consoleUser();
     private final Optional<LoginName> login = CallOrigin.login();
     private final BooleanSupplier hasLostClaim;
+    private final WritePermit permit;
     private final Context trace = Context.current();
     private final LogFacts facts = LogFacts.current();
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -42,10 +44,15 @@ final class PendingRequest {
         // Reserved ids serve all sessions, and the one that needs them may change nothing.
         origin = request instanceof Request.ReserveEmailIds ? Origin.UNKNOWN : CallOrigin.current();
         hasLostClaim = CallClaim.lossOf(request);
+        permit =
+                request instanceof Request.ReserveEmailIds
+                        ? WritePermit.NONE
+                        : WritePermit.current();
     }
 
-    /** See {@link CallClaim}. */
+    /** See {@link CallClaim} and {@link WritePermit}. */
     void requireClaim() {
+        permit.require();
         if (hasLostClaim.getAsBoolean()) {
             throw new MailException(MailError.UNAVAILABLE, "Another node continues the task");
         }
@@ -94,11 +101,15 @@ final class PendingRequest {
     }
 
     void answer(Answer answer) {
+        permit.noteWrite();
         end(() -> answer);
     }
 
     /** Fails the request. Does nothing if it has ended already. */
     void fail(MailException failure) {
+        if (failure.error() == MailError.OUTCOME_UNKNOWN) {
+            permit.noteWrite();
+        }
         end(() -> {
             throw failure;
         });
@@ -132,12 +143,16 @@ final class PendingRequest {
 
     /** Waits for the answer, or throws the failure. */
     Answer await() {
+        awaitEnd();
+        return outcome.get().get();
+    }
+
+    void awaitEnd() {
         try {
             ended.await();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new MailException(MailError.OUTCOME_UNKNOWN, "Interrupted");
         }
-        return outcome.get().get();
     }
 }

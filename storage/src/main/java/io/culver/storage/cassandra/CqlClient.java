@@ -16,6 +16,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.StorageLimit;
 import io.culver.storage.StoreLayout;
+import io.culver.storage.WritePermit;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +77,28 @@ public final class CqlClient implements AutoCloseable {
         if (!slow.allows()) {
             throw StorageLimit.SLOW_STORE.refusal();
         }
-        return slow.timed(session.executeAsync(statement));
+        return slow.timed(session.executeAsync(permitted(statement)));
+    }
+
+    /**
+     * Asks the thread's {@link WritePermit}. The write gets its timestamp first: however late it
+     * arrives, it loses against all that was written after the permit had ended.
+     */
+    private Statement<?> permitted(Statement<?> statement) {
+        WritePermit permit = WritePermit.current();
+        if (permit.equals(WritePermit.NONE) || !isWrite(statement)) {
+            return statement;
+        }
+        long timestamp = session.getContext().getTimestampGenerator().next();
+        permit.require();
+        permit.noteWrite();
+        return statement.setQueryTimestamp(timestamp);
+    }
+
+    private static boolean isWrite(Statement<?> statement) {
+        return statement instanceof BatchStatement
+                || (statement instanceof BoundStatement bound
+                        && !bound.getPreparedStatement().getQuery().startsWith("SELECT"));
     }
 
     /** The nodes of all datacenters, as the driver knows them. Sends nothing. */
@@ -165,8 +187,14 @@ public final class CqlClient implements AutoCloseable {
         if (!slow.allows()) {
             return CasOutcome.NOT_DONE;
         }
+        WritePermit permit = WritePermit.current();
+        permit.require();
         CompletionStage<AsyncResultSet> answer = slow.timed(session.executeAsync(write));
-        return outcome(() -> await(answer, deadline));
+        CasOutcome outcome = outcome(() -> await(answer, deadline));
+        if (outcome == CasOutcome.APPLIED || outcome == CasOutcome.UNKNOWN) {
+            permit.noteWrite();
+        }
+        return outcome;
     }
 
     /**

@@ -4,6 +4,7 @@ import io.culver.file.Volume;
 import io.culver.model.DataSize;
 import io.culver.model.MailException;
 import io.culver.storage.FileScrub;
+import io.culver.storage.WritePermit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -214,6 +215,7 @@ public final class Database implements AutoCloseable {
      * at once. Waits for the disk only if the row is large, or too many wait for the next write.
      */
     public void putUnsynced(ColumnFamily family, byte[] key, byte[] value) {
+        WritePermit.use();
         if (!writes.carry(family, key, value)) {
             writeUnsynced(batch -> batch.put(family, key, value));
         }
@@ -229,8 +231,11 @@ public final class Database implements AutoCloseable {
 
     private void write(
             Batch.Content content, boolean isSynced, Function<Status, MailException> refusal) {
+        WritePermit permit = WritePermit.current();
+        permit.require();
         try {
             var _ = writes.write(Batch.of(content), isSynced).join();
+            permit.noteWrite();
             guard.writeSucceeded();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RocksDBException failure

@@ -6,6 +6,7 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.storage.WritePermit;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -38,6 +39,7 @@ final class MemoryAccountDirectory implements AccountDirectory {
 
     @Override
     public boolean add(DirectoryEntry entry) {
+        WritePermit.use();
         return locked(() -> {
             boolean isFree = entry.names().stream().noneMatch(entries::containsKey);
             if (isFree) {
@@ -58,6 +60,7 @@ final class MemoryAccountDirectory implements AccountDirectory {
 
     @Override
     public Outcome replace(DirectoryEntry entry, DirectoryEntry next) {
+        WritePermit.use();
         return locked(() -> {
             if (!entry.equals(entries.get(entry.login()))) {
                 return Outcome.CHANGED;
@@ -74,6 +77,7 @@ final class MemoryAccountDirectory implements AccountDirectory {
 
     @Override
     public boolean delete(LoginName name, Instant time) {
+        WritePermit.use();
         return locked(() -> {
             Optional<DirectoryEntry> found = find(name);
             found.ifPresent(entry -> {
@@ -128,6 +132,7 @@ final class MemoryAccountDirectory implements AccountDirectory {
 
     @Override
     public void forgetDeletion(AccountId account) {
+        WritePermit.use();
         var _ = locked(() -> Optional.ofNullable(deletions.remove(account)));
     }
 
@@ -138,6 +143,7 @@ final class MemoryAccountDirectory implements AccountDirectory {
 
     @Override
     public void putDeletion(Deletion deletion) {
+        WritePermit.use();
         var _ =
                 locked(() ->
                         Optional.ofNullable(deletions.put(deletion.entry().account(), deletion)));

@@ -4,6 +4,7 @@ import io.culver.accounts.store.CredentialStore;
 import io.culver.accounts.store.StoredCredential;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
+import io.culver.storage.WritePermit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,16 +22,19 @@ final class MemoryCredentialStore implements CredentialStore {
 
     @Override
     public synchronized boolean add(AccountId account, StoredCredential credential) {
+        WritePermit.use();
         return of(account).putIfAbsent(credential.id(), credential) == null;
     }
 
     @Override
     public synchronized boolean replace(AccountId account, StoredCredential expected, Octets next) {
+        WritePermit.use();
         return of(account).replace(expected.id(), expected, expected.with(next));
     }
 
     @Override
     public synchronized boolean delete(AccountId account, String id) {
+        WritePermit.use();
         return of(account).remove(id) != null;
     }
 

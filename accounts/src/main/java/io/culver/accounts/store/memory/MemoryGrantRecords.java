@@ -4,6 +4,7 @@ import io.culver.accounts.store.GrantKey;
 import io.culver.accounts.store.GrantRecords;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.model.AccountId;
+import io.culver.storage.WritePermit;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ final class MemoryGrantRecords implements GrantRecords {
 
     @Override
     public void addKey(GrantKey key) {
+        WritePermit.use();
         keys.put(key.id(), key);
     }
 
@@ -28,11 +30,13 @@ final class MemoryGrantRecords implements GrantRecords {
 
     @Override
     public void deleteKey(UUID id) {
+        WritePermit.use();
         keys.remove(id);
     }
 
     @Override
     public void add(SessionEnd end) {
+        WritePermit.use();
         ends.add(end);
     }
 
@@ -43,6 +47,7 @@ final class MemoryGrantRecords implements GrantRecords {
 
     @Override
     public void deleteSessionEnds(Instant before) {
+        WritePermit.use();
         ends.removeIf(it -> it.time().isBefore(before));
     }
 }

@@ -3,6 +3,7 @@ package io.culver.accounts.store.memory;
 import io.culver.accounts.store.LoginHistories;
 import io.culver.accounts.store.StoredLogins;
 import io.culver.model.AccountId;
+import io.culver.storage.WritePermit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ final class MemoryLoginHistories implements LoginHistories {
     @Override
     public synchronized boolean swap(
             AccountId account, Optional<UUID> expected, StoredLogins next) {
+        WritePermit.use();
         if (!expected.equals(find(account).map(StoredLogins::version))) {
             return false;
         }
@@ -29,6 +31,7 @@ final class MemoryLoginHistories implements LoginHistories {
 
     @Override
     public synchronized void delete(AccountId account) {
+        WritePermit.use();
         histories.remove(account);
     }
 }

@@ -3,6 +3,7 @@ package io.culver.accounts.store.memory;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.model.Octets;
+import io.culver.storage.WritePermit;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -34,16 +35,19 @@ final class MemoryRegistry implements Registry {
 
     @Override
     public synchronized boolean add(Row row) {
+        WritePermit.use();
         return of(row.section()).putIfAbsent(row.name(), row) == null;
     }
 
     @Override
     public synchronized boolean replace(Row expected, Octets next) {
+        WritePermit.use();
         return of(expected.section()).replace(expected.name(), expected, expected.with(next));
     }
 
     @Override
     public synchronized boolean delete(Row expected) {
+        WritePermit.use();
         return of(expected.section()).remove(expected.name(), expected);
     }
 

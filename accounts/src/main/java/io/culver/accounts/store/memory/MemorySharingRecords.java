@@ -3,6 +3,7 @@ package io.culver.accounts.store.memory;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
+import io.culver.storage.WritePermit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,16 +24,19 @@ final class MemorySharingRecords implements SharingRecords {
 
     @Override
     public synchronized void put(AccountId user, Owner owner) {
+        WritePermit.use();
         records.computeIfAbsent(user, _ -> new TreeMap<>()).put(owner.account().toString(), owner);
     }
 
     @Override
     public synchronized void delete(AccountId user, AccountId owner) {
+        WritePermit.use();
         records.getOrDefault(user, new TreeMap<>()).remove(owner.toString());
     }
 
     @Override
     public synchronized void deleteAll(AccountId user) {
+        WritePermit.use();
         records.remove(user);
     }
 

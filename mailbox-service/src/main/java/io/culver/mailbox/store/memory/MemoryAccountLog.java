@@ -13,6 +13,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import io.culver.storage.WritePermit;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -26,6 +27,7 @@ public final class MemoryAccountLog implements AccountLog {
 
     @Override
     public void create(AccountId account, Head beginning) {
+        WritePermit.use();
         logs.putIfAbsent(account, new Log(beginning));
     }
 
@@ -41,6 +43,7 @@ public final class MemoryAccountLog implements AccountLog {
 
     @Override
     public void putOutline(AccountId account, Head at, Octets outline) {
+        WritePermit.use();
         CallSizes.checkOutline(outline);
         Optional.ofNullable(logs.get(account)).ifPresent(it -> it.putOutline(at, outline));
     }
@@ -52,6 +55,7 @@ public final class MemoryAccountLog implements AccountLog {
 
     @Override
     public AppendOutcome append(AccountId account, Head expected, Commit commit) {
+        WritePermit.use();
         CallSizes.check(commit);
         return log(account).append(expected, commit);
     }
@@ -59,21 +63,25 @@ public final class MemoryAccountLog implements AccountLog {
     @Override
     public boolean install(
             AccountId account, Optional<Checkpoint> previous, Checkpoint next, ModSeq floor) {
+        WritePermit.use();
         return log(account).install(previous, next, floor);
     }
 
     @Override
     public boolean restart(AccountId account, Head expected, Commit commit, Head next) {
+        WritePermit.use();
         return log(account).restart(expected, commit, next);
     }
 
     @Override
     public void setStatus(AccountId account, Head.Status expected, Head.Status next) {
+        WritePermit.use();
         log(account).setStatus(expected, next);
     }
 
     @Override
     public void delete(AccountId account) {
+        WritePermit.use();
         logs.computeIfPresent(account, (_, log) -> log.head().isClosed() ? null : log);
     }
 

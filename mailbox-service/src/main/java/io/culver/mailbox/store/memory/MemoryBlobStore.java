@@ -6,6 +6,7 @@ import io.culver.model.BlobId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.WritePermit;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -17,6 +18,7 @@ final class MemoryBlobStore implements BlobStore {
 
     @Override
     public void put(BlobId blob, int chunk, Octets octets) {
+        WritePermit.use();
         CallSizes.checkChunk(octets);
         chunks.put(new Key(blob, chunk), octets);
     }
@@ -32,6 +34,7 @@ final class MemoryBlobStore implements BlobStore {
 
     @Override
     public void delete(BlobId blob, int chunks) {
+        WritePermit.use();
         for (int chunk = 0; chunk < chunks; chunk++) {
             this.chunks.remove(new Key(blob, chunk));
         }

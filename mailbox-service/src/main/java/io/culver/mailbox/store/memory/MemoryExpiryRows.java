@@ -4,6 +4,7 @@ import io.culver.mailbox.store.ExpiryRows;
 import io.culver.mailbox.store.ExpirySetting;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
+import io.culver.storage.WritePermit;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -21,16 +22,19 @@ final class MemoryExpiryRows implements ExpiryRows {
 
     @Override
     public void put(AccountId account, ExpirySetting setting) {
+        WritePermit.use();
         settings.put(account, setting);
     }
 
     @Override
     public void putCheck(AccountId account, Octets check) {
+        WritePermit.use();
         checks.put(account, check);
     }
 
     @Override
     public void delete(AccountId account) {
+        WritePermit.use();
         settings.remove(account);
         checks.remove(account);
     }

@@ -4,6 +4,7 @@ import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.IndexManifest;
 import io.culver.mailbox.store.IndexManifests;
 import io.culver.model.AccountId;
+import io.culver.storage.WritePermit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ final class MemoryIndexManifests implements IndexManifests {
     @Override
     public synchronized boolean swap(
             AccountId account, Optional<UUID> expected, IndexManifest next) {
+        WritePermit.use();
         CallSizes.checkManifest(next);
         if (!expected.equals(find(account).map(IndexManifest::version))) {
             return false;
@@ -31,6 +33,7 @@ final class MemoryIndexManifests implements IndexManifests {
 
     @Override
     public synchronized boolean delete(AccountId account, UUID expected) {
+        WritePermit.use();
         return find(account).filter(it -> it.version().equals(expected)).isPresent()
                 && manifests.remove(account) != null;
     }

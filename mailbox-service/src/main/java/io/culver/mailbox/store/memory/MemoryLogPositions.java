@@ -4,6 +4,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.model.AccountId;
+import io.culver.storage.WritePermit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ final class MemoryLogPositions implements LogPositions {
     @Override
     public boolean swap(
             Receiver receiver, AccountId account, Optional<UUID> expected, Stored next) {
+        WritePermit.use();
         var key = new Key(receiver, account);
         return expected.isEmpty()
                 ? rows.putIfAbsent(key, next) == null
@@ -37,6 +39,7 @@ final class MemoryLogPositions implements LogPositions {
 
     @Override
     public boolean delete(Receiver receiver, AccountId account, UUID expected) {
+        WritePermit.use();
         var key = new Key(receiver, account);
         return having(key, expected).map(it -> rows.remove(key, it)).orElse(false);
     }
@@ -71,6 +74,7 @@ final class MemoryLogPositions implements LogPositions {
 
     @Override
     public void markHolds() {
+        WritePermit.use();
         hasHolds = true;
     }
 

@@ -12,6 +12,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
 import io.culver.storage.NeedsBucket;
+import io.culver.storage.WritePermit;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ final class MemoryMessageStore implements MessageStore, SlimMetas, NeedsBucket {
 
     @Override
     public void put(AccountId account, EmailId id, MessageMeta meta) {
+        WritePermit.use();
         sortKeys.put(new Key(account, id), SortKeysCodec.encode(account, id, meta));
         metas.put(new Key(account, id), StoredMeta.seal(account, id, meta));
     }
@@ -62,6 +64,7 @@ final class MemoryMessageStore implements MessageStore, SlimMetas, NeedsBucket {
 
     @Override
     public synchronized void delete(AccountId account, EmailId id) {
+        WritePermit.use();
         slim.remove(new Key(account, id));
         metas.remove(new Key(account, id));
         sortKeys.remove(new Key(account, id));
@@ -82,6 +85,7 @@ final class MemoryMessageStore implements MessageStore, SlimMetas, NeedsBucket {
 
     @Override
     public void putSortKeys(AccountId account, Map<EmailId, Octets> keys) {
+        WritePermit.use();
         CallSizes.checkIds(keys.keySet());
         keys.forEach((id, value) -> sortKeys.put(new Key(account, id), value));
     }
@@ -98,6 +102,7 @@ final class MemoryMessageStore implements MessageStore, SlimMetas, NeedsBucket {
 
     @Override
     public synchronized void slim(AccountId account, Collection<EmailId> emails) {
+        WritePermit.use();
         for (EmailId email : emails) {
             var key = new Key(account, email);
             Optional<byte[]> row =
@@ -112,6 +117,7 @@ final class MemoryMessageStore implements MessageStore, SlimMetas, NeedsBucket {
 
     @Override
     public synchronized void makeWhole(AccountId account, Map<EmailId, Octets> sealed) {
+        WritePermit.use();
         sealed.forEach((email, row) -> {
             var key = new Key(account, email);
             if (slim.containsKey(key)) {
@@ -133,6 +139,7 @@ final class MemoryMessageStore implements MessageStore, SlimMetas, NeedsBucket {
 
     @Override
     public void set(boolean isNeeded) {
+        WritePermit.use();
         isMarked = isNeeded;
     }
 }

@@ -4,6 +4,7 @@ import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.ParcelRows;
 import io.culver.model.AccountId;
 import io.culver.storage.NeedsBucket;
+import io.culver.storage.WritePermit;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ final class MemoryParcelRows implements ParcelRows, NeedsBucket {
 
     @Override
     public synchronized boolean swap(AccountId account, Optional<UUID> expected, Stored next) {
+        WritePermit.use();
         CallSizes.checkRow(next);
         if (!expected.equals(find(account, next.number()).map(Stored::version))) {
             return false;
@@ -45,6 +47,7 @@ final class MemoryParcelRows implements ParcelRows, NeedsBucket {
 
     @Override
     public synchronized boolean delete(AccountId account, long number, UUID expected) {
+        WritePermit.use();
         if (find(account, number).filter(it -> it.version().equals(expected)).isEmpty()) {
             return false;
         }
@@ -74,6 +77,7 @@ final class MemoryParcelRows implements ParcelRows, NeedsBucket {
 
     @Override
     public synchronized void set(boolean isNeeded) {
+        WritePermit.use();
         isSet = isNeeded;
     }
 }

@@ -3,6 +3,7 @@ package io.culver.mailbox.store.memory;
 import io.culver.mailbox.store.RetentionSetting;
 import io.culver.mailbox.store.RetentionSettings;
 import io.culver.model.AccountId;
+import io.culver.storage.WritePermit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,11 +19,13 @@ final class MemoryRetentionSettings implements RetentionSettings {
 
     @Override
     public void put(AccountId account, RetentionSetting setting) {
+        WritePermit.use();
         settings.put(account, setting);
     }
 
     @Override
     public void delete(AccountId account) {
+        WritePermit.use();
         settings.remove(account);
     }
 }

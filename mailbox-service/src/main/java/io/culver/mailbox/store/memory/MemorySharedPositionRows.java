@@ -4,6 +4,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
+import io.culver.storage.WritePermit;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -22,6 +23,7 @@ final class MemorySharedPositionRows implements SharedPositionRows {
     @Override
     public synchronized boolean swap(
             AccountId account, Optional<UUID> expected, UUID version, Octets value) {
+        WritePermit.use();
         if (!find(account).map(Found::version).equals(expected)) {
             return false;
         }
@@ -31,6 +33,7 @@ final class MemorySharedPositionRows implements SharedPositionRows {
 
     @Override
     public synchronized void delete(AccountId account, Found row) {
+        WritePermit.use();
         rows.remove(account, row);
     }
 

@@ -7,6 +7,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.WritePermit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ public final class MemorySnapshotStore implements SnapshotStore {
 
     @Override
     public void put(AccountId account, ObjectId id, Octets object) {
+        WritePermit.use();
         CallSizes.checkObject(object);
         objects.put(new Key(account, id), object);
     }
@@ -43,6 +45,7 @@ public final class MemorySnapshotStore implements SnapshotStore {
 
     @Override
     public void delete(AccountId account, Collection<ObjectId> ids) {
+        WritePermit.use();
         ids.forEach(id -> objects.remove(new Key(account, id)));
     }
 }

@@ -2,6 +2,7 @@ package io.culver.mailbox.store.memory;
 
 import io.culver.mailbox.store.ThreadLinks;
 import io.culver.model.AccountId;
+import io.culver.storage.WritePermit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,16 +23,19 @@ final class MemoryThreadLinks implements ThreadLinks {
 
     @Override
     public void put(AccountId account, Map<Integer, ThreadLinks.Link> links) {
+        WritePermit.use();
         accounts.computeIfAbsent(account, _ -> new ConcurrentHashMap<>()).putAll(links);
     }
 
     @Override
     public void delete(AccountId account, Set<Integer> slots) {
+        WritePermit.use();
         Optional.ofNullable(accounts.get(account)).ifPresent(it -> it.keySet().removeAll(slots));
     }
 
     @Override
     public void deleteAll(AccountId account) {
+        WritePermit.use();
         accounts.remove(account);
     }
 }

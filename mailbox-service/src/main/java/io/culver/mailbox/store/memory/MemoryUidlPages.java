@@ -2,6 +2,7 @@ package io.culver.mailbox.store.memory;
 
 import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
+import io.culver.storage.WritePermit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +27,13 @@ final class MemoryUidlPages implements UidlPages {
 
     @Override
     public void put(AccountId account, Page page) {
+        WritePermit.use();
         pages.computeIfAbsent(account, _ -> new ConcurrentSkipListMap<>()).put(page.number(), page);
     }
 
     @Override
     public void deleteAll(AccountId account) {
+        WritePermit.use();
         pages.remove(account);
     }
 }
