@@ -43,7 +43,7 @@ public final class HttpFrontend implements Site {
 
     /** Limits each token to this many calls a second. */
     public HttpFrontend(Nodes mailbox, int callsPerSecond, Clock clock, MeterRegistry meters) {
-        var backend = new OwnProcess(mailbox, meters);
+        var backend = new OwnProcess(mailbox, clock, meters);
         this.api = new Api(backend, callsPerSecond, clock);
         this.console = new Console(backend, clock);
         this.pages = new CallRates(HttpLimits.PAGES_PER_SECOND, clock);
@@ -97,10 +97,11 @@ public final class HttpFrontend implements Site {
         }
     }
 
-    private record OwnProcess(Nodes mailbox, MeterRegistry meters) implements Backend {
+    private record OwnProcess(Nodes mailbox, Clock clock, MeterRegistry meters) implements Backend {
         @Override
         public OperationsClient client(Request request, Optional<String> token) {
-            return OperationsClient.of(mailbox::ofKey, token, request.client());
+            return OperationsClient.of(mailbox::ofKey, token, request.client())
+                    .withTimeLimit(clock);
         }
 
         @Override

@@ -20,6 +20,7 @@ import java.util.Optional;
 /** Fails with {@code NO_SUCH_ACCOUNT}; {@code INVALID} if the period is too long. */
 @Description(
         name = "account retention",
+        takesLong = true,
         right = Right.ACCOUNTS,
         text = {
             "Sets how long the history and deleted mail of an account are kept, or shows it.",

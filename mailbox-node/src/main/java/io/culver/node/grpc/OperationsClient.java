@@ -29,7 +29,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -48,14 +50,24 @@ public final class OperationsClient {
     private final Function<String, Channel> nodes;
     private final Metadata headers;
 
+    /** Absent if requests have no time limit. */
+    private final Optional<Clock> clock;
+
     /** Uses a channel that has the operator's token. */
     public OperationsClient(Channel channel) {
-        this(_ -> channel, new Metadata());
+        this(_ -> channel, new Metadata(), Optional.empty());
     }
 
-    private OperationsClient(Function<String, Channel> nodes, Metadata headers) {
+    private OperationsClient(
+            Function<String, Channel> nodes, Metadata headers, Optional<Clock> clock) {
         this.nodes = nodes;
         this.headers = headers;
+        this.clock = clock;
+    }
+
+    /** The same client, whose changes have a {@link TimeLimit}. */
+    public OperationsClient withTimeLimit(Clock now) {
+        return new OperationsClient(nodes, headers, Optional.of(now));
     }
 
     /**
@@ -70,7 +82,7 @@ public final class OperationsClient {
         token.ifPresent(it ->
                 headers.put(CallHeaders.TOKEN, it.matches("[!-~]{1,4000}") ? it : "malformed"));
         headers.put(CallHeaders.CLIENT, CallHeaders.encode(client));
-        return new OperationsClient(nodes, headers);
+        return new OperationsClient(nodes, headers, Optional.empty());
     }
 
     /** Returns the last result. Long work is awaited, and ends if this call does. */
@@ -154,11 +166,28 @@ public final class OperationsClient {
                         .orElse(String.valueOf(arguments.hashCode()));
         String action =
                 operation.map(it -> it.audit().action()).orElse(type.name().replace(' ', '-'));
-        return new Replies<>(
-                stub(key, action).run(request.build()),
-                isLong ? ServiceCalls.SILENCE : SILENCE,
-                description.reads(),
-                it -> new Reply(it.getResult(), it.getTask()));
+        var stub = stub(key, action);
+        Optional<LostRequest> loss = Optional.empty();
+        if (clock.isPresent() && !description.reads()) {
+            Instant end = clock.get().instant().plus(TimeLimit.OF_CHANGE);
+            request.setNotAfter(end.toEpochMilli());
+            loss =
+                    Optional.of(new LostRequest(clock.get(), end))
+                            .filter(_ -> mayLeaveHangingNode());
+        }
+        var replies =
+                new Replies<>(
+                        loss.map(stub::withInterceptors).orElse(stub).run(request.build()),
+                        isLong ? ServiceCalls.SILENCE : SILENCE,
+                        description.reads(),
+                        it -> new Reply(it.getResult(), it.getTask()));
+        loss.ifPresent(it -> replies.beforeFailing(it::awaitEnd));
+        return replies;
+    }
+
+    /** A front end does after three seconds. A command waits for longer than the time limit. */
+    private boolean mayLeaveHangingNode() {
+        return headers.containsKey(CallHeaders.CLIENT);
     }
 
     /** Stores a file, for an argument. Reads the stream to its end. */

@@ -47,9 +47,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The gRPC service {@code culver.mailbox.v1.Operations}. Every operation passes through here. */
 public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBase {
@@ -69,6 +71,7 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
     private final Streaming streaming;
     private final AccountIds ids;
     private final DomainAudit audit;
+    private final Clock clock;
 
     public OperationsGrpcService(
             OperationDispatcher dispatcher,
@@ -80,6 +83,7 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
             DomainAudit audit) {
         this.ids = ids;
         this.audit = audit;
+        this.clock = access.clock();
         this.dispatcher = dispatcher;
         this.tokens = access.callers();
         this.access = access.access();
@@ -185,7 +189,11 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
         access.check(operation, caller);
         Access.requireFiles(operation, caller, files);
         try {
-            RunResponse last = runAllowed(call, request, operation, caller, out);
+            Supplier<RunResponse> work = () -> runAllowed(call, request, operation, caller, out);
+            RunResponse last =
+                    OperationType.of(operation).description().reads()
+                            ? work.get()
+                            : TimeLimit.of(request, operation, clock).run(work);
             audit.record(operation, caller, Optional.empty());
             return last;
         } catch (MailException refusal) {

@@ -19,6 +19,7 @@ public final class Replies<T> implements AutoCloseable {
     private final Source<T> source;
     private final BlockingClientCall<?, ?> call;
     private final boolean isRead;
+    private Consumer<StatusException> beforeFailing = _ -> {};
 
     private interface Source<T> {
         Optional<T> read() throws StatusException, InterruptedException, TimeoutException;
@@ -40,11 +41,17 @@ public final class Replies<T> implements AutoCloseable {
         this.isRead = isRead;
     }
 
+    /** Sets what runs before a failure of the call is reported. */
+    void beforeFailing(Consumer<StatusException> step) {
+        beforeFailing = step;
+    }
+
     /** Waits for the next one; empty at the end. */
     public Optional<T> next() {
         try {
             return source.read();
         } catch (StatusException e) {
+            beforeFailing.accept(e);
             throw isRead
                     ? GrpcErrors.fromRead(GrpcErrors.unchecked(e))
                     : ServiceCalls.changeFailed(e);

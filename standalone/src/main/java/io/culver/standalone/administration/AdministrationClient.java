@@ -25,6 +25,7 @@ import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,11 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
 
     /** Runs an operation, and returns its last result. */
     public <R extends Record> R run(Operation<?, R> operation) {
-        return new OperationsClient(channel).run(operation);
+        return operations().run(operation);
+    }
+
+    public OperationsClient operations() {
+        return new OperationsClient(channel).withTimeLimit(Clock.systemUTC());
     }
 
     /** Adds an account, by a call that servers of all versions have. */

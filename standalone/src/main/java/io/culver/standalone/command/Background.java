@@ -26,7 +26,7 @@ final class Background {
     /** Returns the exit code. */
     static int start(Operation<?, ?> operation, CommandSpec command) {
         try (AdministrationClient connection = RunningService.connect(command)) {
-            return start(new OperationsClient(connection.channel()), operation, command);
+            return start(connection.operations(), operation, command);
         }
     }
 
@@ -36,7 +36,7 @@ final class Background {
             throws IOException {
         try (AdministrationClient connection = RunningService.connect(command);
                 InputStream octets = Files.newInputStream(file)) {
-            var client = new OperationsClient(connection.channel());
+            var client = connection.operations();
             return start(
                     client,
                     operation.apply(client.upload(String.valueOf(file.getFileName()), octets)),

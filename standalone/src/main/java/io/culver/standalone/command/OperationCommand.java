@@ -180,7 +180,7 @@ final class OperationCommand implements Callable<Integer>, Output {
             if (lacksPassword) {
                 password.askTwice();
             }
-            var client = new OperationsClient(connection.channel());
+            var client = connection.operations();
             List<StoredFile> files = new ArrayList<>();
             if (Background.isGiven(spec)) { // a task deletes its files itself
                 operations(path -> upload(client, path, files))
@@ -341,7 +341,7 @@ final class OperationCommand implements Callable<Integer>, Output {
     @Override
     public void save(StoredFile file, String path) {
         try (AdministrationClient connection = RunningService.connect(spec)) {
-            var client = new OperationsClient(connection.channel());
+            var client = connection.operations();
             PackedAccount.writeFile(Path.of(path), to -> client.download(file.value()).writeTo(to));
             line("written to %s", path);
             var _ = connection.run(new DeleteFile(file.value()));
@@ -355,7 +355,8 @@ final class OperationCommand implements Callable<Integer>, Output {
     public void notes(StoredFile file) {
         var line = new ByteArrayOutputStream();
         try (AdministrationClient connection = RunningService.connect(spec)) {
-            new OperationsClient(connection.channel())
+            connection
+                    .operations()
                     .download(file.value())
                     .pieces()
                     .forEach(piece -> {
