@@ -57,6 +57,11 @@ public sealed class MailException extends RuntimeException permits LimitExceptio
         return isOverload() ? retryAfter : USUAL_WAIT;
     }
 
+    /** Whether the same request may succeed later. */
+    public boolean isTemporary() {
+        return error == MailError.UNAVAILABLE || error == MailError.OUTCOME_UNKNOWN;
+    }
+
     public MailError error() {
         return error;
     }

@@ -129,6 +129,18 @@ public final class AccountSections {
                     Bound.readByName("N / 1,024"),
                     Fate.ofAccount(DERIVED, REBUILT, Erasure.WITH_LOG).onRename("adds the name"));
 
+    public static final Section INTENTS =
+            new Section(
+                    "intents/SLICE",
+                    Section.ACCOUNT_ID,
+                    "its unfinished operation, as in `intent.proto`",
+                    new Bound(
+                            "few", "a 1,024th of the accounts that were deleted, renamed or moved"),
+                    Fate.ofAccount(
+                            Fate.Standby.LOCAL,
+                            Fate.Pack.STAYS,
+                            Erasure.byTopic("at the operation's end")));
+
     public static final List<Section> ALL =
             List.of(
                     DOMAINS,
@@ -144,7 +156,8 @@ public final class AccountSections {
                     SUSPENDED,
                     CHANGES,
                     NAMES_IN_USE,
-                    NAMES);
+                    NAMES,
+                    INTENTS);
 
     private AccountSections() {}
 }

@@ -142,14 +142,12 @@ final class Run implements Continuation {
                 node.background().execute(() -> calls.run(this::attempt));
                 return Optional.empty();
             } catch (MailException e) {
-                boolean isTemporary =
-                        e.error() == MailError.UNAVAILABLE
-                                || e.error() == MailError.OUTCOME_UNKNOWN;
+
                 int most =
                         latest == null && entry.claims() == 1
                                 ? TaskLimits.EARLY_RETRIES
                                 : TaskLimits.RETRIES;
-                if (!isTemporary
+                if (!e.isTemporary()
                         || retry >= most
                         || await(stopped, TaskLimits.FIRST_PAUSE.multipliedBy(1L << retry))) {
                     return Optional.of(
