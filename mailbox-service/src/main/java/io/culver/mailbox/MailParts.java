@@ -79,12 +79,7 @@ public record MailParts(
                 store,
                 owners,
                 new MailSettings(
-                        accounts.accounts(),
-                        accounts.domains(),
-                        owners,
-                        lives,
-                        identifiers,
-                        node.random()),
+                        accounts.accounts(), accounts.domains(), owners, lives, node.random()),
                 lives,
                 new AccountUidls(store.uidls(), owners),
                 identifiers,

@@ -5,6 +5,8 @@ import static io.culver.mailbox.limits.CheckpointLimits.BETWEEN_RECENT_MARKS;
 import io.culver.accounts.AccountEnvironment;
 import io.culver.accounts.AccountService;
 import io.culver.accounts.hosting.StandardQuotas;
+import io.culver.accounts.intent.Intents;
+import io.culver.accounts.limits.IntentLimits;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.grpc.AdministrationToken;
@@ -155,6 +157,7 @@ public final class MailboxService implements AutoCloseable {
                         outside.isPresent()));
         all.add(new DialoguesGrpcService(dialogues));
         services = new GuardedServices(all, checks(), node.peers(), node.meters());
+        removal().finishInterrupted();
         startRounds();
     }
 
@@ -214,6 +217,7 @@ public final class MailboxService implements AutoCloseable {
                                 node.random(),
                                 node.meters()));
         service.accounts().guardNewForms(node.peers()::require);
+        service.accounts().intents().storedIn(store.layout().get().kind());
         return service;
     }
 
@@ -229,6 +233,11 @@ public final class MailboxService implements AutoCloseable {
         rounds.start(
                 Round.every(BETWEEN_RECENT_MARKS, "recent-marks", _ -> owners.storeRecentMarks())
                         .firstAfter(BETWEEN_RECENT_MARKS));
+        Intents intents = accounts.accounts().intents();
+        rounds.start(
+                Round.every(IntentLimits.RENEWAL, "claims", _ -> intents.renewClaims())
+                        .firstAfter(IntentLimits.RENEWAL)
+                        .urgent());
         for (AccountService.Periodic it : accounts.periodicWork()) {
             rounds.start(
                     Round.every(it.period(), it.name(), _ -> it.work().run())

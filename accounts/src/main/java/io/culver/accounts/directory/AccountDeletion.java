@@ -2,10 +2,13 @@ package io.culver.accounts.directory;
 
 import static java.util.Comparator.comparing;
 
+import io.culver.accounts.intent.Claim;
+import io.culver.accounts.intent.Intents;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.Intent;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -17,10 +20,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Deletes accounts, and restores them within their retention. */
+/**
+ * Deletes accounts, and restores them within their retention. The directory decides: an account
+ * that has its name is not deleted, whatever its log and the records of deletions say.
+ */
 public final class AccountDeletion {
     private final AccountStore store;
     private final AccountDirectory directory;
@@ -30,6 +39,7 @@ public final class AccountDeletion {
     private final MailLifecycle mail;
     private final AccessChange.Listener listener;
     private final Clock clock;
+    private final Intents intents;
     private final List<Eraser> erasers = new CopyOnWriteArrayList<>();
 
     private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
@@ -56,7 +66,11 @@ public final class AccountDeletion {
     }
 
     public AccountDeletion(
-            AccountStore store, MailLifecycle mail, AccessChange.Listener listener, Clock clock) {
+            AccountStore store,
+            MailLifecycle mail,
+            AccessChange.Listener listener,
+            Intents intents,
+            Clock clock) {
         this.store = store;
         this.directory = store.directory();
         this.names = new AccountNames(directory);
@@ -65,6 +79,11 @@ public final class AccountDeletion {
         this.mail = mail;
         this.listener = listener;
         this.clock = clock;
+        this.intents = intents;
+        intents.finishBy(Intent.Kind.DELETE, it -> finishDelete(it.intent()));
+        intents.finishBy(Intent.Kind.DELETE_FOR_GOOD, it -> finishDelete(it.intent()));
+        intents.finishBy(
+                Intent.Kind.UNDELETE, it -> names.find(it.intent()).ifPresent(this::reopen));
     }
 
     public void add(Watcher watcher) {
@@ -76,21 +95,23 @@ public final class AccountDeletion {
     }
 
     /**
-     * Closes an account and removes its names. Its mail is kept for the retention period, but
-     * without a search index. After a failure the account may be unusable already; then the call
-     * can be repeated. Fails with {@code NO_SUCH_ACCOUNT}; {@code INVALID} for an alias.
+     * Removes an account's names and closes it. Its mail is kept for the retention period, but
+     * without a search index. Fails with {@code NO_SUCH_ACCOUNT}; {@code INVALID} for an alias.
      */
     public void delete(LoginName login) {
-        var _ = delete(login, clock.instant());
+        delete(login, Intent.Kind.DELETE, _ -> {});
     }
 
     /**
      * Deletes an account for good, with its mail and credentials. The rest, such as the names of
-     * its mailboxes, follows in the next round that sweeps accounts an hour later or more; that
-     * also completes an interrupted call. Fails as {@link #delete(LoginName)}.
+     * its mailboxes, follows in the next round that sweeps accounts an hour later or more. So does
+     * the mail after an interruption. Fails as {@link #delete(LoginName)}.
      */
     public void deleteNow(LoginName login) {
-        DirectoryEntry entry = delete(login, mail.removedSoon(names.entry(login).account()));
+        delete(login, Intent.Kind.DELETE_FOR_GOOD, this::eraseWithMail);
+    }
+
+    private void eraseWithMail(DirectoryEntry entry) {
         if (mail.deleteContents(entry.account())) {
             store.logins().delete(entry.account());
         }
@@ -102,7 +123,7 @@ public final class AccountDeletion {
      * to sweeping.
      */
     public void deleteAtNextSweep(LoginName login) {
-        erase(delete(login, mail.removedSoon(names.entry(login).account())));
+        delete(login, Intent.Kind.DELETE_FOR_GOOD, this::erase);
     }
 
     private void erase(DirectoryEntry entry) {
@@ -110,7 +131,29 @@ public final class AccountDeletion {
         erasers.forEach(it -> it.erase(entry));
     }
 
-    private DirectoryEntry delete(LoginName login, Instant time) {
+    private void delete(LoginName login, Intent.Kind kind, Consumer<DirectoryEntry> erasure) {
+        DirectoryEntry found = toDelete(login);
+        AccountId account = found.account();
+        intents.run(
+                kind,
+                account,
+                List.of(found.login()),
+                _ -> {
+                    DirectoryEntry entry = toDelete(login);
+                    Instant time =
+                            kind == Intent.Kind.DELETE
+                                    ? clock.instant()
+                                    : mail.removedSoon(account);
+                    deletedNames.add(AccountNames.requireOf(account, entry));
+                    if (!directory.delete(login, time)) {
+                        throw AccountNames.unknown();
+                    }
+                    close(account);
+                    erasure.accept(entry);
+                });
+    }
+
+    private DirectoryEntry toDelete(LoginName login) {
         DirectoryEntry entry = names.entry(login);
         // If two accounts had the two spellings, a repeated command must not delete the second.
         boolean isOtherSpelling =
@@ -119,18 +162,51 @@ public final class AccountDeletion {
             throw new MailException(
                     MailError.INVALID, "This is another name of the account " + entry.login());
         }
-        AccountId account = entry.account();
-        List<AccountId> users = mail.shares(account).users();
-        deletedNames.add(entry);
+        return entry;
+    }
+
+    /** The shares go before the log is closed, as only an open one lists them. */
+    private void close(AccountId account) {
+        listener.changed(account, AccessChange.DELETED);
+        mail.shares(account).users().forEach(it -> store.sharing().delete(it, account));
         watchers.forEach(it -> it.beforeClosing(account));
         mail.close(account);
-        listener.changed(account, AccessChange.DELETED);
-        if (!directory.delete(login, time)) {
-            throw AccountNames.unknown();
-        }
         mail.deleteIndex(account);
-        users.forEach(it -> store.sharing().delete(it, account));
-        return entry;
+    }
+
+    private void finishDelete(Intent intent) {
+        AccountId account = intent.account();
+        Optional<Deletion> deletion = directory.findDeletion(account);
+        if (deletion.isEmpty()) {
+            return;
+        }
+        if (names.find(intent).or(() -> named(deletion.get())).isPresent()) {
+            directory.forgetDeletion(account); // Cassandra gets the record first
+            return;
+        }
+        close(account);
+        if (intent.kind() == Intent.Kind.DELETE_FOR_GOOD && !isRestorable(deletion.get())) {
+            erase(deletion.get().entry());
+        }
+    }
+
+    private Optional<DirectoryEntry> named(Deletion deletion) {
+        return names.find(deletion.entry().account(), deletion.entry().names());
+    }
+
+    /**
+     * The account, if it has a name in spite of this record. Versions before 0.6 left such records
+     * when they were interrupted, and may have renamed the account since. Only then all accounts
+     * are read.
+     */
+    public Optional<DirectoryEntry> findLive(Deletion deletion) {
+        AccountId account = deletion.entry().account();
+        return named(deletion).or(() -> isOpen(account) ? names.search(account) : Optional.empty());
+    }
+
+    /** Whether the account's mail exists and is not closed. */
+    public boolean isOpen(AccountId account) {
+        return !mail.existing(List.of(account)).isEmpty();
     }
 
     /**
@@ -149,7 +225,21 @@ public final class AccountDeletion {
      * @param allowed returns the entry with the aliases that may be restored, or refuses
      */
     public void undelete(LoginName login, UnaryOperator<DirectoryEntry> allowed) {
-        undelete(allowed.apply(lastDeleted(login).orElseThrow(AccountNames::unknown)));
+        Optional<DirectoryEntry> halfDeleted = directory.find(login).filter(this::isHalfDeleted);
+        if (halfDeleted.isPresent()) {
+            undelete(allowed.apply(halfDeleted.get()), UnaryOperator.identity());
+            return;
+        }
+        DirectoryEntry found = lastDeleted(login).orElseThrow(AccountNames::unknown);
+        undelete(allowed.apply(found), allowed);
+    }
+
+    /**
+     * Whether a delete or an undelete of this account, which has its name, has not come to its end.
+     */
+    public boolean isHalfDeleted(DirectoryEntry entry) {
+        return mail.isClosed(entry.account())
+                || directory.findDeletion(entry.account()).isPresent();
     }
 
     /** The same for a record that the caller has found. */
@@ -157,10 +247,28 @@ public final class AccountDeletion {
         if (!isRestorable(deletion)) {
             throw AccountNames.unknown();
         }
-        undelete(deletion.entry());
+        undelete(deletion.entry(), UnaryOperator.identity());
     }
 
-    private void undelete(DirectoryEntry entry) {
+    private void undelete(DirectoryEntry found, UnaryOperator<DirectoryEntry> allowed) {
+        AccountId account = found.account();
+        intents.run(
+                Intent.Kind.UNDELETE,
+                account,
+                List.of(found.login()),
+                claim ->
+                        reopen(
+                                names.find(claim.intent())
+                                        .orElseGet(() -> addNames(account, allowed))));
+    }
+
+    private DirectoryEntry addNames(AccountId account, UnaryOperator<DirectoryEntry> allowed) {
+        Deletion deletion =
+                directory
+                        .findDeletion(account)
+                        .filter(it -> isRestorable(it) && hasLog(account) && findLive(it).isEmpty())
+                        .orElseThrow(AccountNames::unknown);
+        DirectoryEntry entry = allowed.apply(deletion.entry());
         boolean isBack =
                 directory.add(entry)
                         || directory.add(entry.with(entry.login(), freeAliases(entry)))
@@ -168,8 +276,21 @@ public final class AccountDeletion {
         if (!isBack) {
             throw AccountNames.taken();
         }
+        return entry;
+    }
+
+    /** An interrupted erasure may have removed it, and with it the account's own retention. */
+    private boolean hasLog(AccountId account) {
+        return mail.isClosed(account) || isOpen(account);
+    }
+
+    private void reopen(DirectoryEntry entry) {
         watchers.forEach(it -> it.beforeOpening(entry.account()));
         mail.open(entry.account());
+        keep(entry);
+    }
+
+    private void keep(DirectoryEntry entry) {
         mail.shares(entry.account()).recordIn(store.sharing(), entry.account(), entry.login());
         directory.forgetDeletion(entry.account());
     }
@@ -199,6 +320,45 @@ public final class AccountDeletion {
     public boolean isRestorable(Deletion deletion) {
         return !deletion.isErased()
                 && mail.isWithinRetention(deletion.entry().account(), deletion.time());
+    }
+
+    /**
+     * Removes the data of a deleted account.
+     *
+     * @param isWanted whether the record, which is read anew, still asks for that
+     * @param work calls its second argument between its steps, and {@link #forget} or {@link #hide}
+     *     at its end
+     */
+    public record Removal(Predicate<Deletion> isWanted, BiConsumer<Deletion, Runnable> work) {}
+
+    /**
+     * Runs a removal as the account's only operation. Of a live account, it only deletes the
+     * record.
+     */
+    public void remove(AccountId account, Removal removal) {
+        intents.run(Intent.Kind.ERASURE, account, List.of(), it -> removeUnder(it, removal));
+    }
+
+    /** Sets what continues interrupted removals. */
+    public void finishRemovalsBy(Removal removal) {
+        intents.finishBy(Intent.Kind.ERASURE, it -> removeUnder(it, removal));
+    }
+
+    private void removeUnder(Claim claim, Removal removal) {
+        AccountId account = claim.intent().account();
+        Optional<Deletion> deletion =
+                directory
+                        .findDeletion(account)
+                        .filter(it -> removal.isWanted.test(it) || !hasLog(account));
+        if (deletion.isEmpty()) {
+            return;
+        }
+        Optional<DirectoryEntry> live = findLive(deletion.get());
+        if (live.isPresent()) {
+            keep(live.get());
+        } else {
+            removal.work.accept(deletion.get(), claim::renewIfDue);
+        }
     }
 
     /**

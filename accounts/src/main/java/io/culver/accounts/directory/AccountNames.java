@@ -4,13 +4,17 @@ import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.Intent;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Release;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
@@ -47,7 +51,7 @@ public final class AccountNames {
 
     /**
      * The listener gets an account before and after this node has renamed it, or removed an alias.
-     * It must not fail.
+     * It may fail only for a rename, and is then called again.
      */
     public void onLoss(BiConsumer<DirectoryEntry, DirectoryEntry> listener) {
         lossListeners.add(listener);
@@ -55,6 +59,41 @@ public final class AccountNames {
 
     public DirectoryEntry entry(LoginName name) {
         return directory.find(name).orElseThrow(AccountNames::unknown);
+    }
+
+    /** The account of an intent, if it has one of the intent's names. */
+    public Optional<DirectoryEntry> find(Intent intent) {
+        return find(intent.account(), intent.names());
+    }
+
+    Optional<DirectoryEntry> find(AccountId account, Collection<LoginName> some) {
+        return some.stream()
+                .flatMap(it -> directory.find(it).stream())
+                .filter(it -> it.account().equals(account))
+                .findFirst();
+    }
+
+    /** Finds an account under any name, by reading the whole directory. */
+    public Optional<DirectoryEntry> search(AccountId account) {
+        List<DirectoryEntry> found = new ArrayList<>();
+        directory.forEach(it -> {
+            if (it.account().equals(account)) {
+                found.add(it);
+            }
+        });
+        return found.stream().findAny();
+    }
+
+    /** Fails if a name has passed to another account while an operation has waited. */
+    static DirectoryEntry requireOf(AccountId account, DirectoryEntry entry) {
+        if (!entry.account().equals(account)) {
+            throw unknown();
+        }
+        return entry;
+    }
+
+    void announceLoss(DirectoryEntry before, DirectoryEntry after) {
+        lossListeners.forEach(it -> it.accept(before, after));
     }
 
     /** Whether this account has the name. */
@@ -142,7 +181,7 @@ public final class AccountNames {
                 case DONE -> {
                     if (!next.login().equals(entry.login())
                             || !next.names().containsAll(entry.names())) {
-                        lossListeners.forEach(it -> it.accept(entry, next));
+                        announceLoss(entry, next);
                     }
                     return entry.account();
                 }

@@ -1,5 +1,6 @@
 package io.culver.accounts.directory;
 
+import io.culver.accounts.intent.Intents;
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.password.HashSchemes;
@@ -8,6 +9,7 @@ import io.culver.accounts.password.Passwords.Urgency;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.Intent;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.accounts.store.StoredLogins;
 import io.culver.model.AccountId;
@@ -43,6 +45,7 @@ public final class Accounts {
     private final AccountNames names;
     private final AccountDeletion deletion;
     private final Groups groups;
+    private final Intents intents;
     private final MailLifecycle mail;
     private final Passwords passwords;
     private final RandomGenerator random;
@@ -63,10 +66,22 @@ public final class Accounts {
         this.names =
                 new AccountNames(directory, (release, use) -> requireUpgraded.accept(release, use));
         this.groups = new Groups(store);
-        this.deletion = new AccountDeletion(store, mail, this::announce, clock);
+        this.intents = new Intents(store.registry(), clock, random);
+        this.deletion = new AccountDeletion(store, mail, this::announce, intents, clock);
         this.mail = mail;
         this.passwords = passwords;
         this.random = random;
+        intents.finishBy(Intent.Kind.RENAME, it -> finishRename(it.intent()));
+        intents.finishBy(Intent.Kind.SHARING, it -> copyName(it.intent()));
+    }
+
+    /** The unfinished operations on these accounts. */
+    public Intents intents() {
+        return intents;
+    }
+
+    public NameCopies nameCopies() {
+        return new NameCopies(store.sharing(), groups);
     }
 
     /** Deletes and restores these accounts. */
@@ -271,14 +286,57 @@ public final class Accounts {
      * below its new name.
      */
     public void rename(LoginName login, LoginName next, boolean keepsOld) {
-        AccountId account = find(login);
-        MailLifecycle.Shares shares = mail.shares(account);
-        if (!keepsOld) {
-            NameDigests.former(store.sharing()).add(names.entry(login).login());
-        }
-        names.rename(login, next, keepsOld);
-        shares.recordIn(store.sharing(), account, next);
-        groups.rename(account, next);
+        names.checkNewLogin(next);
+        DirectoryEntry found = names.entry(login);
+        intents.run(
+                Intent.Kind.RENAME,
+                found.account(),
+                List.of(found.login(), next),
+                claim -> {
+                    DirectoryEntry entry =
+                            AccountNames.requireOf(found.account(), names.entry(login));
+                    if (directory.findDeletion(entry.account()).isPresent()) {
+                        // An earlier version has left it, and its name would no longer find the
+                        // account.
+                        directory.forgetDeletion(entry.account());
+                    }
+                    if (!keepsOld && !entry.login().equals(next)) {
+                        NameDigests.former(store.sharing()).add(entry.login());
+                    }
+                    names.rename(login, next, keepsOld);
+                    copyName(claim.intent());
+                });
+    }
+
+    private void finishRename(Intent intent) {
+        LoginName old = intent.names().getFirst();
+        copyName(intent);
+        names.find(intent)
+                .filter(it -> !it.login().equals(old))
+                .ifPresent(it -> names.announceLoss(it.with(old, Set.of()), it));
+    }
+
+    private void copyName(Intent intent) {
+        names.find(intent).ifPresent(it -> nameCopies().write(it, mail.shares(it.account())));
+    }
+
+    /**
+     * Makes a commit that changes how guests find an account's mailboxes, and updates their
+     * records.
+     */
+    public void changeSharing(LoginName login, Consumer<AccountId> commit) {
+        DirectoryEntry found = names.entry(login);
+        intents.run(
+                Intent.Kind.SHARING,
+                found.account(),
+                List.of(found.login()),
+                claim -> {
+                    commit.accept(
+                            names.find(claim.intent())
+                                    .orElseThrow(AccountNames::unknown)
+                                    .account());
+                    copyName(claim.intent());
+                });
     }
 
     /** As {@link AccountNames#removeAlias}, and records that the name was given up. */

@@ -24,7 +24,13 @@ public interface MailLifecycle {
     /** The quota settings of the account itself, also if it is closed. Does not load its mail. */
     Map<QuotaResource, QuotaSetting> quotaSettings(AccountId account);
 
-    /** With whom the account shares mailboxes; with nobody if it cannot be read. */
+    /** Whether the account's mail exists, and is {@linkplain #close closed}. */
+    boolean isClosed(AccountId account);
+
+    /**
+     * With whom the account shares mailboxes; with nobody if it is closed, damaged or follows
+     * another server.
+     */
     Shares shares(AccountId account);
 
     /**

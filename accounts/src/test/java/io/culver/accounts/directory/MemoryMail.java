@@ -88,4 +88,9 @@ public final class MemoryMail implements MailLifecycle {
     public Optional<String> nameForm(AccountId account) {
         return Optional.of("");
     }
+
+    @Override
+    public boolean isClosed(AccountId account) {
+        return !open.contains(account);
+    }
 }

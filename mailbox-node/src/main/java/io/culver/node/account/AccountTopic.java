@@ -4,11 +4,16 @@ import io.culver.accounts.credential.ActingUsers;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.hosting.SuspendedDomains;
+import io.culver.accounts.intent.Intents;
+import io.culver.accounts.limits.IntentLimits;
 import io.culver.accounts.password.Passwords;
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.round.Pass;
+import io.culver.mailbox.round.Round;
 import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.mailbox.watch.FrontEndSessions;
 import io.culver.node.access.Access;
@@ -58,7 +63,8 @@ public record AccountTopic(
         AccountJob resync,
         People people,
         RetentionRange retentions,
-        Supplier<StoreLayout> layout)
+        Supplier<StoreLayout> layout,
+        Intents intents)
         implements Topic {
     public static final Commands<AccountTopic> COMMANDS =
             new Commands<>(
@@ -118,6 +124,19 @@ public record AccountTopic(
                 all.jobs().offer(ResyncWalk.job(core.mail().lives())),
                 new People(core.accounts().store().registry(), core.accounts().domains()),
                 retentions,
-                core.mail().store().layout());
+                core.mail().store().layout(),
+                core.accounts().accounts().intents());
+    }
+
+    @Override
+    public List<Round> rounds() {
+        return List.of(
+                Round.every(IntentLimits.RENEWAL, "own-intents", _ -> intents.finishOwn())
+                        .firstAfter(IntentLimits.RENEWAL),
+                Round.every(IntentLimits.ROUND, "intents", this::finishAbandoned));
+    }
+
+    private void finishAbandoned(Pass pass) {
+        pass.forEachOwn(DirectorySlice.ALL, intents::finishAbandoned);
     }
 }

@@ -9,6 +9,7 @@ import io.culver.model.NewAccount;
 import io.culver.node.api.Call;
 import io.culver.node.api.StoredFile;
 import io.culver.node.api.StoredFiles;
+import io.culver.storage.WritePermit;
 import io.culver.transfer.InvalidInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -169,7 +170,7 @@ final class FileRun implements AccountFile.Visitor {
     }
 
     private void takeWaiting() {
-        Parallel.map(on.topic().threads(), waiting, Supplier::get)
+        Parallel.map(on.topic().threads(), waiting, WritePermit.current()::get)
                 .forEach(it -> it.ifPresent(refusals::add));
         waiting.clear();
         waitingNames.clear();

@@ -13,8 +13,10 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Rights;
 import io.culver.model.RightsChange;
+import io.culver.storage.WritePermit;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Ends the rights that other accounts have given to a user or a group who is erased. */
@@ -29,9 +31,11 @@ public record GivenShares(
         if (copy.isHeld()) {
             return;
         }
+        WritePermit permit = WritePermit.current();
         for (SharingRecords.Owner owner : records.owners(List.of(grantee), Integer.MAX_VALUE)) {
             // The thread that removes an account could still commit after a demotion.
-            if (Parallel.begin(threads, () -> endAt(owner.account(), grantee)).get()) {
+            Supplier<Boolean> ending = () -> permit.get(() -> endAt(owner.account(), grantee));
+            if (Parallel.begin(threads, ending).get()) {
                 records.delete(grantee, owner.account());
             }
         }

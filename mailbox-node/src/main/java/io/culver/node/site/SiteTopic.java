@@ -140,6 +140,8 @@ public final class SiteTopic implements Topic {
     private void restrict(SiteStore here) {
 
         core.copy().holdWhile(() -> !here.site().known().serves());
+        // A standby gets the outcome from its primary, and sweeping continues erasures.
+        core.accounts().accounts().intents().postpone(_ -> !here.site().known().serves());
         core.accounts().caches().readAnewAfter(() -> !here.site().known().serves());
         core.accounts().recipients().doubtWhile(() -> !here.formers().knownDue().isEmpty());
         StoredSuspension suspension = here.suspension();

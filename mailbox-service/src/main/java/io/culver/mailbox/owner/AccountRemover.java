@@ -5,6 +5,8 @@ import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.Lives;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,6 +38,10 @@ final class AccountRemover {
             }
             deleteContents(head.get());
             environment.guard().deleteLog(environment.log(), account);
+            if (environment.log().head(account).isPresent()) {
+                // A node before 0.6, which knows no claims, has opened it or written it anew.
+                throw new MailException(MailError.UNAVAILABLE, "The account is in use again");
+            }
         }
         List<ObjectId> objects = environment.snapshots().list(account);
         if (!objects.isEmpty()) {

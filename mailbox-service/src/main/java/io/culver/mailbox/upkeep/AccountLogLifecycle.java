@@ -83,10 +83,7 @@ public final class AccountLogLifecycle implements MailLifecycle {
         owners.retention().remove(account, () -> {});
     }
 
-    /**
-     * One read for each, without loading them. An account has a log before it has a name, and
-     * deleting it closes the log first.
-     */
+    /** One read for each, without loading them. An account has a log before it has a name. */
     @Override
     public List<AccountId> existing(List<AccountId> accounts) {
         return accounts.stream()
@@ -116,9 +113,17 @@ public final class AccountLogLifecycle implements MailLifecycle {
     public Shares shares(AccountId account) {
         try {
             return AclIdentifiers.shares(owners.owner(account).current());
-        } catch (MailException _) {
+        } catch (MailException failure) {
+            if (failure.isTemporary() && !owners.statuses().isFollowing(account)) {
+                throw failure;
+            }
             return Shares.NONE;
         }
+    }
+
+    @Override
+    public boolean isClosed(AccountId account) {
+        return ifExisting(account).isEmpty() && log.head(account).isPresent();
     }
 
     @Override

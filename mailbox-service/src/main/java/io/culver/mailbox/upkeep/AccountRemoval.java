@@ -10,6 +10,7 @@ import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,8 +60,39 @@ public final class AccountRemoval {
      */
     public void remove(Deletion deletion, Runnable pause) {
         AccountId account = deletion.entry().account();
+        if (!deletion.isErased() || !owners.guard().keeps(account)) {
+            BiConsumer<Deletion, Runnable> work =
+                    (found, renewal) -> removeClaimed(found, both(pause, renewal));
+            accounts.remove(
+                    account,
+                    new AccountDeletion.Removal(it -> it.time().equals(deletion.time()), work));
+        }
+    }
+
+    private static Runnable both(Runnable first, Runnable second) {
+        return () -> {
+            first.run();
+            second.run();
+        };
+    }
+
+    /** Has rounds continue the removals that were interrupted. */
+    public void finishInterrupted() {
+        accounts.finishRemovalsBy(new AccountDeletion.Removal(this::isDue, this::removeClaimed));
+    }
+
+    /** As {@link #remove}, within an {@link AccountDeletion.Removal}. */
+    public void removeClaimed(Deletion deletion, Runnable pause) {
+        AccountId account = deletion.entry().account();
         boolean isKept = owners.guard().keeps(account);
         if (isKept && deletion.isErased()) {
+            return;
+        }
+        if (accounts.isOpen(account)) {
+            log.atWarn()
+                    .addKeyValue("account", account)
+                    .log(
+                            "Deleted account is kept, as its log is open; 'culver site erase' removes it");
             return;
         }
         copies.drop(account, Optional.empty());

@@ -6,7 +6,6 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.AnnotationName;
@@ -37,7 +36,7 @@ public final class MailSettings {
     private final HostedDomains domains;
     private final AccountOwners owners;
     private final AccountLives lives;
-    private final AclIdentifiers identifiers;
+
     private final RandomGenerator random;
 
     public MailSettings(
@@ -45,13 +44,12 @@ public final class MailSettings {
             HostedDomains domains,
             AccountOwners owners,
             AccountLives lives,
-            AclIdentifiers identifiers,
             RandomGenerator random) {
         this.accounts = accounts;
         this.domains = domains;
         this.owners = owners;
         this.lives = lives;
-        this.identifiers = identifiers;
+
         this.random = random;
     }
 
@@ -126,13 +124,11 @@ public final class MailSettings {
 
     /** Sets whether an account belongs to no user. Fails with {@code NO_SUCH_ACCOUNT}. */
     public void setShared(LoginName login, boolean isShared) {
-        AccountId account = accounts.find(login);
         Optional<Octets> value = isShared ? Optional.of(YES) : Optional.empty();
         var change =
                 new Request.SetMetadata(
                         Optional.empty(), Map.of(AnnotationName.SHARED_ACCOUNT, value));
-        var _ = owners.owner(account).execute(newOp(), change);
-        identifiers.renew(account, owners.owner(account).current());
+        accounts.changeSharing(login, it -> owners.owner(it).execute(newOp(), change));
     }
 
     /**

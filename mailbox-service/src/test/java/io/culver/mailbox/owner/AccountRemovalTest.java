@@ -239,8 +239,15 @@ class AccountRemovalTest {
         delete();
         rig.node().statuses().open(OwnerRig.ACCOUNT);
         clock.advance(Duration.ofDays(15));
+        round();
+        assertEquals(4, contents(), "an open log is kept, also without a name");
+        var renamed =
+                new DirectoryEntry(new LoginName("king"), OwnerRig.ACCOUNT, PasswordHash.NONE);
+        assertTrue(rig.store().accounts().directory().add(renamed));
 
         round();
+
+        assertEquals(1, rig.store().accounts().credentials().list(OwnerRig.ACCOUNT).size());
         assertEquals(0, deletions());
         assertEquals(3, rig.owner().current().mailbox(A).orElseThrow().messages().count());
     }
@@ -282,7 +289,12 @@ class AccountRemovalTest {
         fill();
         int before = contents();
         rig.hold();
-        new AccountDeletion(rig.store().accounts(), rig.mail(rig.node()), (_, _) -> {}, clock)
+        new AccountDeletion(
+                        rig.store().accounts(),
+                        rig.mail(rig.node()),
+                        (_, _) -> {},
+                        rig.intents(),
+                        clock)
                 .deleteNow(LOGIN);
         clock.advance(Duration.ofDays(400));
         round();

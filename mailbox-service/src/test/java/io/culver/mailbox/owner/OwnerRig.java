@@ -1,6 +1,7 @@
 package io.culver.mailbox.owner;
 
 import io.culver.accounts.directory.AccountDeletion;
+import io.culver.accounts.intent.Intents;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.contents.DeleteContents;
@@ -38,6 +39,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -172,7 +174,8 @@ public final class OwnerRig {
     public AccountRemoval removals(AccountOwners node) {
         var files = new IndexFiles(new FileChunks(store.blobs(), Runnable::run), Optional.empty());
         var copies = new IndexCopies(store.indexManifests(), files, clock, random);
-        var deletion = new AccountDeletion(store.accounts(), mail(node), (_, _) -> {}, clock);
+        var deletion =
+                new AccountDeletion(store.accounts(), mail(node), (_, _) -> {}, intents(), clock);
         return new AccountRemoval(
                 store.retentions(),
                 store.uidls(),
@@ -258,5 +261,9 @@ public final class OwnerRig {
                                         Registry.class.getClassLoader(),
                                         new Class<?>[] {Registry.class},
                                         failing));
+    }
+
+    public Intents intents() {
+        return new Intents(store.accounts().registry(), clock, new SecureRandom());
     }
 }

@@ -6,6 +6,7 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.AnnotationName;
 import io.culver.model.MailException;
@@ -25,7 +26,7 @@ public record RenamedIdentities(SendingRights rights, AccountOwners owners) {
     private static final Logger log = LoggerFactory.getLogger(RenamedIdentities.class);
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Does not fail: also an account that takes no changes can be renamed. */
+    /** Fails only if the store does: also an account that takes no changes can be renamed. */
     public void follow(DirectoryEntry before, DirectoryEntry after) {
         if (!before.login().equals(after.login())) {
             attempt(after, () -> carryForAll(before, after));
@@ -44,10 +45,13 @@ public record RenamedIdentities(SendingRights rights, AccountOwners owners) {
         rights.delegates().users(after.account()).forEach(carrying);
     }
 
-    private static void attempt(DirectoryEntry user, Runnable step) {
+    private void attempt(DirectoryEntry user, Runnable step) {
         try {
             step.run();
         } catch (MailException failure) {
+            if (failure.isTemporary() && owners.statuses().of(user.account()) == Head.Status.OPEN) {
+                throw failure;
+            }
             log.atWarn()
                     .addKeyValue("user", user.login())
                     .addKeyValue("reason", failure.getMessage())

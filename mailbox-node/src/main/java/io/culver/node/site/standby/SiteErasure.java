@@ -1,5 +1,6 @@
 package io.culver.node.site.standby;
 
+import io.culver.accounts.directory.AccountDeletion;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Deletion;
 import io.culver.mailbox.peer.StandbyWork;
@@ -64,8 +65,13 @@ public record SiteErasure(StandbyNode node, boolean knowsOfHolds) {
         if (!site.serves()) {
             requireErasedAtPrimary(account);
         }
-        StandbyWork.REMOVING.run(() -> remove(chosen));
+        var removal = new AccountDeletion.Removal(_ -> true, this::remove);
+        StandbyWork.REMOVING.run(() -> deletions().remove(account, removal));
         return account;
+    }
+
+    private AccountDeletion deletions() {
+        return node.core().users().deletion();
     }
 
     private boolean isUnderHold(Deletion deletion) {
@@ -104,6 +110,7 @@ public record SiteErasure(StandbyNode node, boolean knowsOfHolds) {
                         found.add(it);
                     }
                 });
+        found.removeIf(it -> deletions().findLive(it).isPresent());
         found.removeIf(it -> !knowsOfHolds && it.isErased() && isUnderHold(it));
         if (found.isEmpty()) {
             throw new MailException(
@@ -154,7 +161,7 @@ public record SiteErasure(StandbyNode node, boolean knowsOfHolds) {
     }
 
     /** Sweeping completes it after a failure. */
-    private void remove(Deletion deletion) {
+    private void remove(Deletion deletion, Runnable pause) {
         AccountId account = deletion.entry().account();
         // Not yet Deletion.erased, which under a legal hold means that nothing is left to do.
         var due = new Deletion(deletion.entry(), Instant.EPOCH.plusMillis(1));
@@ -165,6 +172,6 @@ public record SiteErasure(StandbyNode node, boolean knowsOfHolds) {
         if (!isUnderHold(due)) {
             node.owners().retention().removeContents(account);
         }
-        node.core().removal().remove(due, () -> {});
+        node.core().removal().removeClaimed(due, pause);
     }
 }
