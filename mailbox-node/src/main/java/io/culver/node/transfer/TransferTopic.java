@@ -2,13 +2,16 @@ package io.culver.node.transfer;
 
 import io.culver.accounts.directory.AccountNames;
 import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.intent.Intents;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.Intent;
 import io.culver.mailbox.MailParts;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.node.api.Commands;
 import io.culver.node.api.OutsideAddresses;
 import io.culver.node.api.StoredFiles;
@@ -20,6 +23,7 @@ import io.culver.node.trail.AccessTrail;
 import io.culver.node.transfer.follow.FollowedAccounts;
 import io.culver.node.transfer.grpc.AccountMovesGrpcService;
 import io.culver.node.transfer.grpc.FollowingGrpcService;
+import io.culver.node.transfer.move.ArrivalEnds;
 import io.culver.node.transfer.move.ArrivingHolds;
 import io.culver.node.transfer.move.Destination;
 import io.culver.node.walk.AllAccounts;
@@ -119,12 +123,18 @@ public record TransferTopic(
                         mail.owners(),
                         mail.store(),
                         store,
+                        core.accounts().accounts(),
                         catalogue,
                         mail.lives(),
                         new ArrivingHolds(holds, mail.store().accountLog(), node.peers(), sites),
                         core.threads(),
                         node.clock(),
                         node.random());
+        Intents intents = here.users().intents();
+        intents.finishBy(Intent.Kind.ARRIVAL, new ArrivalEnds(here)::finish);
+        // An earlier node may be writing the account again, without a claim.
+        intents.postpone(
+                it -> it == Intent.Kind.ARRIVAL && node.peers().before(Release.V0_6).isPresent());
         return List.of(
                 new FollowingGrpcService(names, followed, mail.identifiers()),
                 new AccountMovesGrpcService(names, here, node.streaming(), trail));

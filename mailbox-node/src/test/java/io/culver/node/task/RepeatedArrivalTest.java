@@ -1,27 +1,22 @@
 package io.culver.node.task;
 
-import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.limits.IntentLimits;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
-import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.site.Hook;
-import io.culver.node.transfer.move.ArrivalTurns;
 import io.culver.transfer.grpc.PackedAccount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,27 +24,6 @@ import org.junit.jupiter.api.Test;
 /** Attempts to pack or add one account that overlap. */
 @Tag("slow")
 class RepeatedArrivalTest extends ExpiredMailFixture {
-    @Test
-    void anAttemptWaitsForTheEarlierOne() throws Exception {
-        var turns = new ArrivalTurns(Duration.ofDays(1));
-        turns.take(ada);
-        var next = new FutureTask<>(() -> turns.take(ada), true);
-        Thread thread = Thread.startVirtualThread(next);
-        eventually(() -> thread.getState() == Thread.State.TIMED_WAITING);
-        turns.take(new AccountId(UUID.randomUUID()));
-
-        turns.end(ada);
-
-        assertTrue(next.get());
-    }
-
-    @Test
-    void butNotForEver() {
-        var turns = new ArrivalTurns(Duration.ofMillis(1));
-        turns.take(ada);
-        refuses(MailError.UNAVAILABLE, () -> turns.take(ada));
-    }
-
     @Test
     void aCheckThatAnotherNodeOvertakesDeletesNothing() throws IOException {
         Store shared = MemoryStore.open();
@@ -63,6 +37,7 @@ class RepeatedArrivalTest extends ExpiredMailFixture {
         Hook overtaking =
                 (name, _, call) -> {
                     if (name.equals("SnapshotStore.put") && isDue.getAndSet(false)) {
+                        clock.advance(IntentLimits.ABANDONED);
                         assertEquals(1, unpack(quick, OPERATOR, pack, true));
                     }
                     return call.get();
@@ -83,6 +58,7 @@ class RepeatedArrivalTest extends ExpiredMailFixture {
         Hook overtaking =
                 (name, _, call) -> {
                     if (name.equals("MessageStore.put")) {
+                        clock.advance(IntentLimits.ABANDONED);
                         assertEquals(1, unpack(quick, OPERATOR, pack, false));
                         throw new MailException(MailError.LIMIT, "no room");
                     }

@@ -13,7 +13,7 @@ import io.culver.node.trail.AccessTrail;
 import io.culver.node.transfer.move.AccountReader;
 import io.culver.node.transfer.move.AccountWriter;
 import io.culver.node.transfer.move.ArrivalCheck;
-import io.culver.node.transfer.move.ArrivalTurns;
+import io.culver.node.transfer.move.ClaimedArrival;
 import io.culver.node.transfer.move.Destination;
 import io.culver.node.transfer.move.PastAccount;
 import io.culver.proto.IdCodec;
@@ -48,7 +48,6 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     private final AccountReader reader;
     private final Streaming streaming;
     private final AccessTrail trail;
-    private final ArrivalTurns turns = new ArrivalTurns(ArrivalTurns.PATIENCE);
 
     /** The accounts that are being written. */
     private final Set<AccountId> arriving = ConcurrentHashMap.newKeySet();
@@ -98,8 +97,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
             StreamObserver<WriteAccountResponse> response) {
         var writer = new AccountWriter(here, arriving);
         return new AccountWriteStream<>(
-                writer,
-                turns,
+                new ClaimedArrival(here, writer),
                 () ->
                         WriteAccountResponse.newBuilder()
                                 .addAllDropped(writer.finish())
@@ -112,7 +110,8 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     public StreamObserver<AccountParts> checkAccount(
             StreamObserver<CheckAccountResponse> response) {
         var check = new ArrivalCheck(here);
-        return new AccountWriteStream<>(check, turns, () -> encode(check.finish()), response);
+        return new AccountWriteStream<>(
+                new ClaimedArrival(here, check), () -> encode(check.finish()), response);
     }
 
     private static CheckAccountResponse encode(ArrivalCheck.Result result) {

@@ -1,13 +1,9 @@
 package io.culver.node.transfer.grpc;
 
-import io.culver.model.AccountId;
-import io.culver.node.transfer.move.AccountPart;
-import io.culver.node.transfer.move.Arrival;
-import io.culver.node.transfer.move.ArrivalTurns;
+import io.culver.node.transfer.move.ClaimedArrival;
 import io.culver.proto.mailbox.v1.AccountParts;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -15,18 +11,14 @@ import java.util.function.Supplier;
  * ones were written, so a slow store slows the caller down.
  */
 final class AccountWriteStream<R> implements StreamObserver<AccountParts> {
-    private final Arrival writer;
+    private final ClaimedArrival writer;
     private final StreamObserver<R> response;
     private final Supplier<R> finish;
-    private final ArrivalTurns turns;
+
     private boolean isOver;
 
-    /** The account whose turn this call has. */
-    private Optional<AccountId> turn = Optional.empty();
+    AccountWriteStream(ClaimedArrival writer, Supplier<R> finish, StreamObserver<R> response) {
 
-    AccountWriteStream(
-            Arrival writer, ArrivalTurns turns, Supplier<R> finish, StreamObserver<R> response) {
-        this.turns = turns;
         this.finish = finish;
         this.writer = writer;
         this.response = response;
@@ -35,29 +27,21 @@ final class AccountWriteStream<R> implements StreamObserver<AccountParts> {
     @Override
     public void onNext(AccountParts parts) {
         if (!isOver) { // otherwise the caller sent this before it received the refusal
-            endIfItFails(() -> AccountPartCodec.decode(parts, this::write));
+            endIfItFails(() -> AccountPartCodec.decode(parts, writer::write));
         }
-    }
-
-    private void write(AccountPart part) {
-        if (turn.isEmpty() && part instanceof AccountPart.Beginning beginning) {
-            turns.take(beginning.account());
-            turn = Optional.of(beginning.account());
-        }
-        writer.write(part);
     }
 
     /** The caller disconnected or cancelled the call. */
     @Override
     public void onError(Throwable failure) {
-        discard();
+        end();
     }
 
     @Override
     public void onCompleted() {
         if (!isOver) {
+            end(); // before the answer, after which the caller may begin the next step
             endIfItFails(() -> Unary.answer(response, finish.get()));
-            endTurn();
         }
     }
 
@@ -65,22 +49,13 @@ final class AccountWriteStream<R> implements StreamObserver<AccountParts> {
         try {
             step.run();
         } catch (RuntimeException e) {
-            discard();
+            end();
             response.onError(e);
         }
     }
 
-    private void discard() {
+    private void end() {
         isOver = true;
-        try {
-            writer.discard();
-        } finally {
-            endTurn();
-        }
-    }
-
-    private void endTurn() {
-        turn.ifPresent(turns::end);
-        turn = Optional.empty();
+        writer.end();
     }
 }

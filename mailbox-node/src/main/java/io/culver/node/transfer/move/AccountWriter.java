@@ -1,5 +1,6 @@
 package io.culver.node.transfer.move;
 
+import io.culver.accounts.intent.Claim;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
@@ -17,12 +18,10 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.ContentDeleter;
-import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
-import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
@@ -31,7 +30,6 @@ import io.culver.model.OpId;
 import io.culver.node.record.AccountRecord;
 import io.culver.node.record.AccountRecords;
 import io.culver.node.record.DeclaredRows;
-import io.culver.storage.catalogue.Erasure;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -42,8 +40,6 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes one account that comes from another store. Its login names are added last, so nobody can
@@ -53,7 +49,6 @@ import org.slf4j.LoggerFactory;
  * be found and deleted.
  */
 public final class AccountWriter implements Arrival {
-    private static final Logger logger = LoggerFactory.getLogger(AccountWriter.class);
 
     private final Destination here;
     private final AccountOwners owners;
@@ -83,8 +78,6 @@ public final class AccountWriter implements Arrival {
     /** Null before the first content. */
     private @Nullable ArrivingReplies replies;
 
-    private List<LoginName> names = List.of();
-
     private AccountPart.Terms terms = AccountPart.Terms.NONE;
 
     /** The numbers that the account had reached here before it was deleted. */
@@ -97,8 +90,11 @@ public final class AccountWriter implements Arrival {
 
     private boolean isComplete;
 
+    /** Whether the directory has the names, or may still get them. */
+    private boolean mayBeNamed;
+
     /**
-     * Waits for the beginning, for which the caller must have taken a turn of {@link ArrivalTurns}.
+     * Waits for the beginning.
      *
      * @param arriving all accounts that are being written
      */
@@ -115,9 +111,9 @@ public final class AccountWriter implements Arrival {
     }
 
     @Override
-    public void write(AccountPart part) {
+    public void write(AccountPart part, Claim claim) {
         switch (part) {
-            case AccountPart.Beginning it -> begin(it);
+            case AccountPart.Beginning it -> begin(it, claim);
             case AccountPart.Content it -> write(it);
             case AccountPart.CheckpointObject it -> {
                 AccountId id = account();
@@ -143,14 +139,14 @@ public final class AccountWriter implements Arrival {
         return begun;
     }
 
-    private void begin(AccountPart.Beginning beginning) {
+    private void begin(AccountPart.Beginning beginning, Claim claim) {
         AccountId id = beginning.account();
         if (account != null || isComplete) {
             throw new MailException(MailError.INVALID, "One account at a time");
         }
         arriving.add(id);
         terms = beginning.terms();
-        names = List.copyOf(beginning.names());
+
         try {
             if (here.check(beginning)
                     .filter(it -> !it.seq().equals(terms.replaces()))
@@ -165,7 +161,7 @@ public final class AccountWriter implements Arrival {
             throw refusal;
         }
         account = id; // only now may a failure delete anything
-        removeAll(id); // of an interrupted move, or of the deleted account
+        new ArrivalEnds(here).removeAll(claim); // of an interrupted move, or of the deleted account
         store.accountLog().create(id);
     }
 
@@ -190,22 +186,13 @@ public final class AccountWriter implements Arrival {
         }
     }
 
-    private void removeAll(AccountId id) {
-        here.holds().withdrawUnconfirmed(id);
-        owners.guard().require(id);
-        if (store.accountLog().head(id).isPresent()) {
-            owners.statuses().close(id);
-        }
-        owners.retention().remove(id, () -> {});
+    private void deleteUnreserved(AccountId id) {
         ContentDeleter contents =
                 owners.guard().deleter(new DeleteContents(store.messages(), store.blobs()));
         unreserved.stream()
                 .mapToObj(EmailId::new)
                 .gather(Gatherers.windowFixed(RetentionLimits.SWEPT_AT_ONCE))
                 .forEach(some -> contents.deleteAll(id, some));
-        records.delete(id);
-        rows.erase(id, Erasure.WITH_MAIL);
-        accounts.directory().forgetDeletion(id);
     }
 
     private void write(AccountPart.Content content) {
@@ -292,12 +279,13 @@ public final class AccountWriter implements Arrival {
             owners.owner(id).executeAll(rights.narrowing(state));
         }
         owners.claimAllRecent(id, owners.owner(id).current());
-        AclIdentifiers.shares(owners.owner(id).current())
-                .recordIn(accounts.sharing(), id, end.entry().login());
+
         write(end.record());
         end.holds().ifPresent(it -> here.holds().place(id, it));
         open(end.entry());
-        end.holds().ifPresent(_ -> here.holds().confirm(id));
+        new ArrivalEnds(here).complete(end.entry());
+        leave();
+        isComplete = true;
     }
 
     private void write(AccountRecord record) {
@@ -313,28 +301,22 @@ public final class AccountWriter implements Arrival {
 
     private void open(DirectoryEntry entry) {
         AccountDirectory directory = accounts.directory();
-        boolean isOpen;
         try {
             // After a retry, the store may find the entry that this call has added.
-            isOpen =
+            mayBeNamed =
                     directory.add(entry)
                             || directory
                                     .find(entry.login())
                                     .filter(it -> it.account().equals(entry.account()))
                                     .isPresent();
         } catch (RuntimeException doubtful) {
-            if (!(doubtful instanceof MailException refusal
-                    && refusal.error() == MailError.LIMIT)) {
-                leave(); // users may have logged in
-            }
+            mayBeNamed = !(doubtful instanceof MailException it && it.error() == MailError.LIMIT);
             throw doubtful;
         }
-        if (!isOpen) {
+        if (!mayBeNamed) {
             throw new MailException(
                     MailError.ALREADY_EXISTS, "Another account has taken a name of this one");
         }
-        leave();
-        isComplete = true;
     }
 
     /** Returns what was dropped here. Fails with {@code INVALID} if the account is incomplete. */
@@ -346,31 +328,24 @@ public final class AccountWriter implements Arrival {
     }
 
     @Override
-    public void discard() {
+    public void discard(Claim claim) {
         writes.await();
         AccountId id = account;
         if (id == null) {
             return;
         }
         try {
-            if (!hasArrived(id)) {
-                removeAll(id);
+            if (mayBeNamed) {
+                throw new MailException(MailError.OUTCOME_UNKNOWN, "Users may have logged in");
             }
-        } catch (MailException failure) {
-            logger.atWarn()
-                    .addKeyValue("account", id)
-                    .setCause(failure)
-                    .log("Parts of an account that did not arrive stay until it is moved again");
+            // A node before 0.6, which knows no claims, may have completed another attempt.
+            if (here.users().names().find(claim.intent()).isEmpty()) {
+                new ArrivalEnds(here).removeAll(claim);
+                deleteUnreserved(id);
+            }
         } finally {
             leave();
         }
-    }
-
-    /** Another node may have taken over the task, and completed it. */
-    private boolean hasArrived(AccountId id) {
-        return names.stream()
-                .flatMap(it -> accounts.directory().find(it).stream())
-                .anyMatch(it -> it.account().equals(id));
     }
 
     private UUID newId() {

@@ -1,5 +1,6 @@
 package io.culver.node.transfer.move;
 
+import io.culver.accounts.intent.Claim;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.WholeState;
@@ -56,7 +57,7 @@ public final class ArrivalCheck implements Arrival {
     }
 
     @Override
-    public void write(AccountPart part) {
+    public void write(AccountPart part, Claim claim) {
         switch (part) {
             case AccountPart.Beginning it -> begin(it);
             case AccountPart.CheckpointObject it -> stage(it);
@@ -107,15 +108,14 @@ public final class ArrivalCheck implements Arrival {
         continuesDeleted = begun().deleted().filter(arriving::has).isPresent();
     }
 
-    /** Ends the check. */
+    /** The outcome, after the last part. */
     public Result finish() {
-        discard();
         return new Result(
                 begun().deleted().map(EntryId::seq).orElse(ModSeq.ZERO), continuesDeleted);
     }
 
     @Override
-    public void discard() {
+    public void discard(Claim claim) {
         if (added.isEmpty() || mayHaveArrived(begun().account())) {
             return;
         }

@@ -1,6 +1,8 @@
 package io.culver.node.transfer.move;
 
+import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.owner.AccountOwners;
@@ -17,7 +19,6 @@ import io.culver.storage.catalogue.Catalogue;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 
 /** The store at which accounts arrive, and the checks that can refuse them. */
@@ -25,6 +26,7 @@ public record Destination(
         AccountOwners owners,
         Store store,
         AccountStore accounts,
+        Accounts users,
         Catalogue catalogue,
         AccountLives lives,
         ArrivingHolds holds,
@@ -44,14 +46,21 @@ public record Destination(
             lives.requireKnownEverywhere("Unpacking an account");
         }
         Optional<Head> earlier = store.accountLog().head(id);
-        if (earlier.filter(it -> !it.isClosed()).isPresent() && isListed(id)) {
+        Optional<Deletion> deletion = accounts.directory().findDeletion(id);
+        boolean isLive =
+                deletion.isPresent()
+                        ? users.deletion().findLive(deletion.get()).isPresent()
+                        : earlier.isPresent() && users.names().search(id).isPresent();
+        if (isLive) {
             throw isHere();
         }
         requireReplaceable(id, earlier, beginning.terms());
         if (beginning.isUnderHold()) {
             holds.requireWelcome(beginning.terms());
         }
-        return earlier.filter(it -> it.isClosed() && canBeUndeleted(id))
+        return earlier.filter(it ->
+                        it.isClosed()
+                                && deletion.filter(users.deletion()::isRestorable).isPresent())
                 .flatMap(head -> head.hash().map(it -> new EntryId(head.seq(), it)));
     }
 
@@ -94,24 +103,5 @@ public record Destination(
 
     private static MailException isHere() {
         return new MailException(MailError.ALREADY_EXISTS, "The account is here already");
-    }
-
-    /** Whether the account exists, maybe under another name. */
-    private boolean isListed(AccountId id) {
-        var isFound = new AtomicBoolean();
-        accounts.directory().forEach(it -> isFound.compareAndSet(false, it.account().equals(id)));
-        return isFound.get();
-    }
-
-    private boolean canBeUndeleted(AccountId id) {
-        var isFound = new AtomicBoolean();
-        accounts.directory()
-                .forEachDeletion(it ->
-                        isFound.compareAndSet(
-                                false,
-                                it.entry().account().equals(id)
-                                        && !it.isErased()
-                                        && owners.retention().isWithin(id, it.time())));
-        return isFound.get();
     }
 }

@@ -1,0 +1,71 @@
+package io.culver.node.transfer.move;
+
+import io.culver.accounts.intent.Claim;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.owner.DeletionGuard;
+import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.model.AccountId;
+import io.culver.model.MailException;
+import io.culver.node.record.AccountRecords;
+import io.culver.node.record.DeclaredRows;
+import io.culver.storage.catalogue.Erasure;
+import java.util.Optional;
+
+/** Completes an arrival, or deletes what is stored under its id. The caller has the claim. */
+public record ArrivalEnds(Destination here) {
+    /** Takes back an interrupted arrival, unless the account has got its names. */
+    public void finish(Claim claim) {
+        AccountId id = claim.intent().account();
+        Optional<DirectoryEntry> named = here.users().names().find(claim.intent());
+        if (named.isPresent()) {
+            complete(named.get());
+        } else if (here.accounts().directory().findDeletion(id).isEmpty() && !isRenamed(id)) {
+            removeAll(claim);
+        }
+    }
+
+    /** The steps after the account has got its names. Can be repeated. */
+    void complete(DirectoryEntry entry) {
+        here.users()
+                .nameCopies()
+                .write(
+                        entry,
+                        AclIdentifiers.shares(here.owners().owner(entry.account()).current()));
+        here.holds().confirm(entry.account());
+    }
+
+    /**
+     * A backup can have the intent of an account that has arrived and was renamed. Only a log with
+     * mailboxes can be such an account's.
+     */
+    private boolean isRenamed(AccountId id) {
+        return mayHaveMailboxes(id) && here.users().names().search(id).isPresent();
+    }
+
+    private boolean mayHaveMailboxes(AccountId id) {
+        try {
+            return here.store().accountLog().head(id).isPresent()
+                    && here.owners().wholeState(id).readAny().state().mailboxCount() > 0;
+        } catch (MailException failure) {
+            if (failure.isTemporary()) {
+                throw failure;
+            }
+            return true;
+        }
+    }
+
+    /** Can be repeated. Fails as {@link DeletionGuard#require}. */
+    void removeAll(Claim claim) {
+        AccountId id = claim.intent().account();
+        here.holds().withdrawUnconfirmed(id);
+        here.owners().guard().require(id);
+        // First, so that nobody undeletes half an account.
+        here.accounts().directory().forgetDeletion(id);
+        if (here.store().accountLog().head(id).isPresent()) {
+            here.owners().statuses().close(id);
+        }
+        here.owners().retention().remove(id, claim::renewIfDue);
+        new AccountRecords(here.store(), here.accounts()).delete(id);
+        new DeclaredRows(here.accounts().registry(), here.catalogue()).erase(id, Erasure.WITH_MAIL);
+    }
+}
