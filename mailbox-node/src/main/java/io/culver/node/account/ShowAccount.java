@@ -1,6 +1,7 @@
 package io.culver.node.account;
 
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.Intent;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
@@ -52,6 +53,26 @@ public record ShowAccount(
     }
 
     /**
+     * An operation that runs on the account, or was interrupted.
+     *
+     * @param operation such as {@code rename}
+     * @param since absent for a delete or an undelete that no round finishes: {@code account
+     *     undelete} does
+     */
+    public record Unfinished(String operation, Optional<Instant> since) {
+        private static Unfinished of(Intent intent) {
+            return new Unfinished(
+                    TextForms.format(intent.kind()),
+                    Optional.of(intent.since().truncatedTo(ChronoUnit.SECONDS)));
+        }
+
+        private String text() {
+            return operation
+                    + since.map(it -> ", since " + it).orElse("; run 'culver account undelete'");
+        }
+    }
+
+    /**
      * An account.
      *
      * @param account its login name
@@ -79,7 +100,8 @@ public record ShowAccount(
             boolean standardStorage,
             boolean actsForOthers,
             boolean suspended,
-            Optional<String> person) {
+            Optional<String> person,
+            Optional<Unfinished> unfinished) {
         private Optional<AccountQuota> quota() {
             return storage.map(
                     it -> new AccountQuota(it, messages.orElseThrow(), mailboxes.orElseThrow()));
@@ -97,9 +119,10 @@ public record ShowAccount(
 
     @Override
     public Shown run(Call<AccountTopic> on) {
-        DirectoryEntry entry = on.accounts().names().entry(account);
+        DirectoryEntry entry = on.directory().find(account).orElseThrow(() -> unknown(on));
         AccountId id = entry.account();
-        Mail mail = mail(id, on);
+        Optional<Unfinished> unfinished = unfinished(entry, on);
+        Mail mail = mail(id, unfinished.isPresent(), on);
         return new Shown(
                 entry.login(),
                 id.toString(),
@@ -116,7 +139,31 @@ public record ShowAccount(
                 mail.hasStandardStorage(),
                 on.topic().actingUsers().contains(id),
                 on.topic().suspended().containsDomainOf(entry.login()),
-                on.topic().people().nameOf(id));
+                on.topic().people().nameOf(id),
+                unfinished);
+    }
+
+    /** Only the operator's call reads all intents: panels ask for unknown names all the time. */
+    private MailException unknown(Call<AccountTopic> on) {
+        Optional<Intent> intent =
+                on.caller().isOperator() ? on.topic().intents().find(account) : Optional.empty();
+        return new MailException(
+                MailError.NO_SUCH_ACCOUNT,
+                "No such account"
+                        + intent.map(it -> "; unfinished: " + Unfinished.of(it).text()).orElse(""));
+    }
+
+    private static Optional<Unfinished> unfinished(DirectoryEntry entry, Call<AccountTopic> on) {
+        Optional<Intent> intent = on.topic().intents().find(entry.account());
+        if (intent.isEmpty() && on.accounts().deletion().isHalfDeleted(entry)) {
+            return Optional.of(
+                    new Unfinished(
+                            on.accounts().deletion().isOpen(entry.account())
+                                    ? "undelete"
+                                    : "delete",
+                            Optional.empty()));
+        }
+        return intent.map(Unfinished::of);
     }
 
     private record Mail(
@@ -126,7 +173,7 @@ public record ShowAccount(
             boolean hasStandardStorage) {}
 
     /** Support needs the rest of an account most when its mail cannot be read. */
-    private static Mail mail(AccountId id, Call<AccountTopic> on) {
+    private static Mail mail(AccountId id, boolean mayBeClosed, Call<AccountTopic> on) {
         AccountOwners owners = on.topic().owners();
         try {
             MailState state =
@@ -146,6 +193,9 @@ public record ShowAccount(
                     owner.cached().isSharedAccount(),
                     !owner.currentOutline().quotaSettings().containsKey(QuotaResource.STORAGE));
         } catch (MailException e) {
+            if (mayBeClosed && e.error() == MailError.NO_SUCH_ACCOUNT) {
+                return new Mail(MailState.OPEN, Optional.empty(), false, false);
+            }
             if (e.error() != MailError.CORRUPTION) {
                 throw e;
             }
@@ -172,6 +222,7 @@ public record ShowAccount(
                 it.aliases().stream().map(LoginName::value).collect(Collectors.joining(" ")));
         it.quota().ifPresent(quota -> quota.print(out));
         it.person().ifPresent(name -> out.line("person: %s", name));
+        it.unfinished().ifPresent(rest -> out.line("unfinished: %s", rest.text()));
         if (it.suspended()) {
             out.line("domain: suspended");
         }
@@ -189,6 +240,7 @@ public record ShowAccount(
         it.lastLogin().ifPresent(time -> fields.put("last_login", time));
         it.quota().ifPresent(quota -> quota.addTo(fields));
         it.person().ifPresent(name -> fields.put("person", name));
+        it.unfinished().ifPresent(rest -> fields.put("unfinished", rest.operation()));
         if (it.suspended()) {
             fields.put("suspended", true);
         }

@@ -42,9 +42,11 @@ public record UpkeepTopic(
     public static UpkeepTopic of(
             MailboxService core, Nodes search, ListingTopic listing, AllAccounts all) {
         var indexes = new SearchUpkeep(search);
+        var halfDone =
+                new HalfDone(core.accounts().accounts(), core.accounts().store().directory());
         return new UpkeepTopic(
                 all,
-                all.jobs().offer(VerifyAccounts.job(core.mail().verification())),
+                all.jobs().offer(VerifyAccounts.job(core.mail().verification(), halfDone)),
                 all.jobs().offer(VerifyIndexes.job(indexes)),
                 all.jobs().offer(RebuildIndexes.job(indexes)),
                 core.mail().owners(),

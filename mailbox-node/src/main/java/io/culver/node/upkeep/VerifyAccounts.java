@@ -1,5 +1,6 @@
 package io.culver.node.upkeep;
 
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.upkeep.VerifyAccount;
 import io.culver.model.LoginName;
 import io.culver.node.api.Argument;
@@ -10,6 +11,7 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.walk.job.AccountJob;
+import io.culver.node.walk.job.JobOrder;
 import io.culver.node.walk.job.News;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -59,19 +61,31 @@ public record VerifyAccounts(
     }
 
     /** Its argument says whether contents are read. */
-    static AccountJob job(VerifyAccount verification) {
+    static AccountJob job(VerifyAccount verification, HalfDone halfDone) {
         return new AccountJob(
                 "verify",
                 AccountJob.Kind.STORE,
                 UpkeepTopic.ACCOUNTS_AT_ONCE,
-                (order, out) ->
-                        verification.verify(
-                                order.account(),
-                                Boolean.parseBoolean(order.argument()),
-                                new Listener(out)));
+                (order, out) -> new Listener(order, halfDone, out).verify(verification));
     }
 
-    private record Listener(Consumer<News> out) implements VerifyAccount.Listener {
+    private record Listener(JobOrder order, HalfDone halfDone, Consumer<News> out)
+            implements VerifyAccount.Listener {
+        void verify(VerifyAccount verification) {
+            Optional<String> deletion = halfDone.deletion(order);
+            deletion.ifPresent(this::difference);
+            if (deletion.isEmpty() || halfDone.accounts().deletion().isOpen(order.account())) {
+                verification.verify(order.account(), Boolean.parseBoolean(order.argument()), this);
+            } else {
+                progress(0, 0);
+            }
+        }
+
+        @Override
+        public void state(AccountState state) {
+            halfDone.rename(order, state).ifPresent(this::difference);
+        }
+
         @Override
         public void progress(long entries, long messages) {
             out.accept(News.counted(messages, entries));

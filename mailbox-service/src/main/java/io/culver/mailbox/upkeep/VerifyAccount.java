@@ -45,6 +45,9 @@ public final class VerifyAccount {
 
         /** One inconsistency, in one line. */
         void difference(String what);
+
+        /** The state that the log gives, unless that is damaged. */
+        default void state(AccountState state) {}
     }
 
     /**
@@ -58,6 +61,7 @@ public final class VerifyAccount {
         Verification state = owners.verify(account);
         state.differences().forEach(out::difference);
         out.progress(state.entries(), 0);
+        state.state().ifPresent(out::state);
         state.state().ifPresent(new Contents(account, withContent, state.entries(), out)::verify);
     }
 
