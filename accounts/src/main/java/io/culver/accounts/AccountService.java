@@ -31,6 +31,7 @@ import io.culver.accounts.login.PasswordLogins;
 import io.culver.accounts.login.ScramLogins;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.session.Grants;
+import io.culver.accounts.session.PresentCredentials;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.accounts.session.SealedGrantKeys;
 import io.culver.accounts.source.IdentitySources;
@@ -155,6 +156,7 @@ public final class AccountService implements AutoCloseable {
         accounts.names().onLoss((before, _) -> revoked.endCached(before.account()));
         authenticator.refuse(caches::isSuspended);
         grants.refuse(caches::isSuspended);
+        grants.compareWith(presentCredentials());
     }
 
     private DomainCaches caches(AccountEnvironment node) {
@@ -254,6 +256,10 @@ public final class AccountService implements AutoCloseable {
 
     public Grants grants() {
         return grants;
+    }
+
+    public PresentCredentials presentCredentials() {
+        return new PresentCredentials(store.directory(), credentials, names);
     }
 
     public RevokedLogins revokedLogins() {

@@ -19,7 +19,8 @@ public record Grant(
         String session,
         String frontEnd,
         Instant began,
-        Instant end) {
+        Instant end,
+        LoginBasis basis) {
     public Grant {
         rights = Set.copyOf(rights);
     }
@@ -40,6 +41,10 @@ public record Grant(
     }
 
     public Grant until(Instant later) {
-        return new Grant(identity, rights, session, frontEnd, began, later);
+        return new Grant(identity, rights, session, frontEnd, began, later, basis);
+    }
+
+    public Grant on(LoginBasis other) {
+        return new Grant(identity, rights, session, frontEnd, began, end, other);
     }
 }

@@ -2,6 +2,7 @@ package io.culver.accounts.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.culver.accounts.access.Grant;
+import io.culver.accounts.access.LoginBasis;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -27,10 +28,20 @@ public final class GrantCodec {
                         .setSession(grant.session())
                         .setFrontEnd(grant.frontEnd())
                         .setBegan(grant.began().toEpochMilli())
-                        .setEnd(grant.end().toEpochMilli());
+                        .setEnd(grant.end().toEpochMilli())
+                        .setBasis(encode(grant.basis()));
         grant.identity().expires().map(Instant::toEpochMilli).ifPresent(message::setExpires);
         grant.rights().stream().sorted().map(GrantCodec::encode).forEach(message::addRights);
         return Octets.wrap(message.build().toByteArray());
+    }
+
+    private static GrantClaims.Basis encode(LoginBasis basis) {
+        return GrantClaims.Basis.newBuilder()
+                .setUser(basis.user().value())
+                .setCredential(basis.credential())
+                .setPassword(basis.password())
+                .setSecondFactor(basis.secondFactor())
+                .build();
     }
 
     private static GrantClaims.Right encode(Grant.Right right) {
@@ -50,19 +61,30 @@ public final class GrantCodec {
     }
 
     private static Grant decode(GrantClaims message) {
-        return new Grant(
+        var identity =
                 new Identity(
                         IdCodec.accountId(message.getAccountId()),
                         NameCodec.loginName(message.getUser()),
                         message.getCredential(),
                         Optional.of(message.getExpires())
                                 .filter(millis -> millis != 0)
-                                .map(Instant::ofEpochMilli)),
+                                .map(Instant::ofEpochMilli));
+        return new Grant(
+                identity,
                 rights(message),
                 message.getSession(),
                 message.getFrontEnd(),
                 Instant.ofEpochMilli(message.getBegan()),
-                Instant.ofEpochMilli(message.getEnd()));
+                Instant.ofEpochMilli(message.getEnd()),
+                message.hasBasis() ? decode(message.getBasis()) : LoginBasis.of(identity));
+    }
+
+    private static LoginBasis decode(GrantClaims.Basis it) {
+        return new LoginBasis(
+                NameCodec.loginName(it.getUser()),
+                it.getCredential(),
+                it.getPassword(),
+                it.getSecondFactor());
     }
 
     /** Rights that this version does not know are left out. */

@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
 public final class AppPasswords {
     private static final Logger log = LoggerFactory.getLogger(AppPasswords.class);
 
+    /** Of the id of each app password. */
+    public static final String ID_PREFIX = "app-";
+
     private final CredentialRepository credentials;
     private final Executor background;
     private final BiConsumer<AccountId, String> onRevocation;
@@ -66,7 +69,7 @@ public final class AppPasswords {
         }
         Secret secret = AppPasswordText.generate(random);
         Octets digest = AppPasswordText.digest(secret).orElseThrow();
-        String id = "app-" + Long.toHexString(random.nextLong());
+        String id = ID_PREFIX + Long.toHexString(random.nextLong());
         var password = new AppPassword(id, now(), terms, Optional.empty());
         if (!credentials.add(account, new App(password, digest))) {
             throw new IllegalStateException("a random id was used before: " + id);

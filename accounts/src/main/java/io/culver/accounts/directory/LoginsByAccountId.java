@@ -37,9 +37,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * An index that finds an account's login name by the account's id. The directory cannot be searched
- * by id. Nothing is recorded until {@link #beginRecording} is first called; from then on, each new
- * name is recorded before the directory has it. The directory decides whether a record is right.
- * Thread-safe.
+ * by id. Only renames are recorded until {@link #beginRecording} is first called; from then on,
+ * each new name is recorded before the directory has it. The directory decides whether a record is
+ * right. Thread-safe.
  */
 public final class LoginsByAccountId {
     private static final Logger log = LoggerFactory.getLogger(LoginsByAccountId.class);
@@ -140,7 +140,8 @@ public final class LoginsByAccountId {
 
     /** Runs a change of the directory that gives an account another name, or its first one. */
     <T> T naming(AccountId account, LoginName from, LoginName to, Supplier<T> change) {
-        boolean wasInUse = isInUse();
+        // Open sessions know the old name, and must still find the account.
+        boolean wasInUse = !from.equals(to) || isInUse();
         if (wasInUse) {
             var intended = Optional.of(new PastNames.Period(to, now()));
             update(

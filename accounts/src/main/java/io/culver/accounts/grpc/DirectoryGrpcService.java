@@ -2,6 +2,7 @@ package io.culver.accounts.grpc;
 
 import com.google.protobuf.ByteString;
 import io.culver.accounts.access.Grant.Right;
+import io.culver.accounts.access.LoginBasis;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.MailLifecycle;
 import io.culver.accounts.directory.Recipient;
@@ -131,12 +132,15 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
     private AuthenticateResponse check(LoginRequest login) {
         Instant began = clock.instant(); // a change of the password after this ends the session
         List<Octets> verified = new ArrayList<>(1);
+        List<LoginBasis> basis = new ArrayList<>(1);
         Identity identity =
-                logins.record(login, it -> authenticator.authenticate(it, verified::add));
+                logins.record(
+                        login, it -> authenticator.authenticate(it, verified::add, basis::add));
         String session = LogFacts.current().values().getOrDefault(LogFacts.SESSION, "");
         Octets token =
                 grants.issue(
                         identity,
+                        basis.getFirst(),
                         identity.isReadOnly() ? Set.of(Right.READ) : Set.of(Right.values()),
                         began,
                         session,

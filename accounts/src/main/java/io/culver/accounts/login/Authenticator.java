@@ -1,5 +1,6 @@
 package io.culver.accounts.login;
 
+import io.culver.accounts.access.LoginBasis;
 import io.culver.accounts.credential.ActingUsers;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.source.oidc.CodeFlow;
@@ -91,7 +92,7 @@ public final class Authenticator {
      * UNAVAILABLE} if there are too many logins, or the source that must decide does not respond.
      */
     public Identity authenticate(LoginRequest request) {
-        return authenticate(request, _ -> {});
+        return authenticate(request, _ -> {}, _ -> {});
     }
 
     /**
@@ -99,10 +100,12 @@ public final class Authenticator {
      *
      * @param verified gets the value for {@link Passwords#remember(Octets)} if the login may be
      *     repeated without a hash
+     * @param basis gets the credentials on which the login rests
      */
-    public Identity authenticate(LoginRequest request, Consumer<Octets> verified) {
+    public Identity authenticate(
+            LoginRequest request, Consumer<Octets> verified, Consumer<LoginBasis> basis) {
         Credential credential = request.credential();
-        Identity identity =
+        AcceptedLogin login =
                 switch (credential.method()) {
                     case Credential.PASSWORD ->
                             byPassword.authenticate(
@@ -111,8 +114,10 @@ public final class Authenticator {
                                     request.client(),
                                     verified);
                     case Credential.SCRAM -> scram.end(credential);
-                    default -> external.byMethod(credential);
+                    default -> AcceptedLogin.of(external.byMethod(credential));
                 };
+        Identity identity = login.identity();
+        basis.accept(login.basis());
         requireUnsuspended(identity.user());
         return request.actingFor()
                 .map(other -> actFor(other, identity, request.client()))

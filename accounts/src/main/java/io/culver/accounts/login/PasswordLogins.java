@@ -65,7 +65,7 @@ public final class PasswordLogins {
     }
 
     /** Fails as {@link Authenticator#authenticate}. */
-    Identity authenticate(
+    AcceptedLogin authenticate(
             LoginName login, Secret given, LoginClient client, Consumer<Octets> verified) {
         Optional<DirectoryEntry> entry = directory.findQuickly(login);
         AccountId account = entry.orElse(nobody).account();
@@ -73,26 +73,29 @@ public final class PasswordLogins {
         Optional<AppPassword> appPassword = appPasswords.verify(account, own, given, client);
         if (entry.isPresent() && appPassword.isPresent()) {
             AppPassword used = appPassword.get();
-            return Authenticator.identity(entry.get(), used.id(), used.terms().expires())
-                    .withReadOnly(used.terms().isReadOnly());
+            return AcceptedLogin.of(
+                    Authenticator.identity(entry.get(), used.id(), used.terms().expires())
+                            .withReadOnly(used.terms().isReadOnly()));
         }
         SecondFactors.Check check = secondFactors.check(account, own, given);
         int position = order.position(login, client.address());
-        Identity identity = byPassword(login, entry, own, check, position, verified);
+        AcceptedLogin accepted = byPassword(login, entry, own, check, position, verified);
+        Identity identity = accepted.identity();
         check.confirmation().run();
         if (!identity.account().equals(account)) {
             // Another source knows the account by a name that this directory does not have.
             List<ExtraCredential> others = credentials.list(identity.account());
             secondFactors.check(identity.account(), others, given).confirmation().run();
+            return AcceptedLogin.of(identity);
         }
-        return identity;
+        return accepted;
     }
 
     /**
      * An unknown login name takes as long as a wrong password for one of Culver's own hashes. After
      * a successful login, a hash that another system made is replaced by Culver's own.
      */
-    private Identity byPassword(
+    private AcceptedLogin byPassword(
             LoginName login,
             Optional<DirectoryEntry> entry,
             List<ExtraCredential> own,
@@ -102,7 +105,7 @@ public final class PasswordLogins {
         if (entry.filter(DirectoryEntry::hasPassword).isEmpty()) {
             Optional<Identity> other = external.byPassword(login, check.password());
             if (other.isPresent()) {
-                return other.get();
+                return AcceptedLogin.of(other.get(), PasswordHash.NONE, own);
             }
         }
         // With its own name, an unknown user shares no hash with others, which would be quicker.
@@ -117,26 +120,30 @@ public final class PasswordLogins {
                     entry.isEmpty() ? "Unknown user" : "Wrong password");
         }
         Identity identity = Authenticator.identity(entry.get(), Identity.PASSWORD);
-        if (!current.get().equals(entry.get().hash())) {
-            renew(entry.get(), current.get());
-        }
+        PasswordHash stored =
+                current.get().equals(entry.get().hash())
+                        ? current.get()
+                        : renew(entry.get(), current.get());
         scram.learn(claimed.with(current.get()), own, check.password());
         if (!check.isRequired()) {
             verified.accept(
                     VerifiedCredentials.keyOf(claimed.with(current.get()), check.password()));
         }
-        return identity;
+        return AcceptedLogin.of(identity, stored, own);
     }
 
-    /** Stores the new hash, unless the password was changed meanwhile. */
-    private void renew(DirectoryEntry entry, PasswordHash hash) {
+    /** Stores the new hash, unless the password was changed meanwhile. Returns the old one then. */
+    private PasswordHash renew(DirectoryEntry entry, PasswordHash hash) {
         try {
-            var _ = directory.replace(entry, entry.with(hash));
+            if (directory.replace(entry, entry.with(hash)) == AccountDirectory.Outcome.DONE) {
+                return hash;
+            }
         } catch (MailException e) {
             log.atWarn()
                     .addKeyValue("account", entry.account())
                     .setCause(e)
                     .log("Password hash not renewed; a later login tries again");
         }
+        return entry.hash();
     }
 }

@@ -145,7 +145,7 @@ public final class ScramLogins {
     }
 
     /** Returns who logs in. Fails with {@code AUTHENTICATION_FAILED}. */
-    Identity end(Credential credential) {
+    AcceptedLogin end(Credential credential) {
         checkEnabled();
         String nonce = credential.text(0);
         String message = credential.text(1);
@@ -171,8 +171,10 @@ public final class ScramLogins {
         if (!CredentialRepository.all(own, SecondFactor.class).isEmpty()) {
             throw refusal("The password needs a second factor");
         }
-        return Authenticator.identity(entry.get(), Identity.PASSWORD)
-                .withServerProof(ScramSha256.serverProof(message, checked));
+        Identity identity =
+                Authenticator.identity(entry.get(), Identity.PASSWORD)
+                        .withServerProof(ScramSha256.serverProof(message, checked));
+        return AcceptedLogin.of(identity, entry.get().hash(), own);
     }
 
     /**

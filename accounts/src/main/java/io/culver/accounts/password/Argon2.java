@@ -49,6 +49,10 @@ final class Argon2 {
     PasswordHash hash(Secret password) {
         byte[] salt = new byte[SALT_OCTETS];
         random.nextBytes(salt);
+        return hash(password, salt);
+    }
+
+    PasswordHash hash(Secret password, byte[] salt) {
         byte[] hash = derive(password, PhcString.Kind.ARGON2ID, cost, salt, HASH_OCTETS);
         return new PhcString(PhcString.Kind.ARGON2ID, cost, salt, hash).toPasswordHash();
     }
@@ -68,6 +72,16 @@ final class Argon2 {
     /** Whether a stored hash has the kind and cost of {@link #hash}. */
     boolean isCurrent(PasswordHash stored) {
         return stored.phc().startsWith(PhcString.prefix(PhcString.Kind.ARGON2ID, cost));
+    }
+
+    /** The salt of an Argon2 hash, if it is as good as a new one. */
+    static Optional<byte[]> saltOf(PasswordHash stored) {
+        try {
+            return Optional.of(PhcString.parse(stored.phc()).salt())
+                    .filter(it -> it.length >= SALT_OCTETS);
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
     }
 
     static PasswordVerifier verifier(PhcString expected) {

@@ -1,5 +1,6 @@
 package io.culver.accounts.password;
 
+import io.culver.accounts.access.LoginBasis;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
@@ -259,7 +260,23 @@ public final class Passwords implements AutoCloseable {
      */
     private PasswordHash current(PasswordHash stored, Secret password) {
         PasswordHash mended = mended(stored);
-        return isCurrent(mended) ? mended : timed(() -> argon2.hash(OpaqueString.of(password)));
+        if (isCurrent(mended)) {
+            return mended;
+        }
+        Secret prepared = OpaqueString.of(password);
+        Optional<byte[]> salt = Argon2.saltOf(mended); // keeps its mark
+        return timed(
+                () -> salt.isPresent() ? argon2.hash(prepared, salt.get()) : argon2.hash(prepared));
+    }
+
+    /**
+     * Tells a password from the account's others, and helps nobody to guess it. It stays when the
+     * hash is upgraded. Empty for a hash of another system, which the first login replaces.
+     */
+    public static String markOf(PasswordHash stored) {
+        return stored.equals(PasswordHash.NONE)
+                ? "none"
+                : Argon2.saltOf(stored).map(LoginBasis::mark).orElse("");
     }
 
     private static PasswordHash mended(PasswordHash stored) {

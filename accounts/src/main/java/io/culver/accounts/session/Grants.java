@@ -3,7 +3,9 @@ package io.culver.accounts.session;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.accounts.access.Grant;
+import io.culver.accounts.access.LoginBasis;
 import io.culver.accounts.codec.GrantCodec;
+import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.store.GrantRecords;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.model.AccountId;
@@ -18,14 +20,16 @@ import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +57,7 @@ public final class Grants {
     private final SessionEnds sessionEnds;
     private final Clock clock;
     private volatile Predicate<LoginName> isSuspended = _ -> false;
+    private volatile Optional<GrantBases> bases = Optional.empty();
     private final Cache<Octets, Grant> checked =
             Caffeine.newBuilder().maximumSize(CHECKED).expireAfterWrite(VALIDITY).build();
 
@@ -80,8 +85,19 @@ public final class Grants {
             Instant began,
             String session,
             String frontEnd) {
+        return issue(identity, LoginBasis.of(identity), rights, began, session, frontEnd);
+    }
+
+    /** The same for a login whose credentials are known. */
+    public Octets issue(
+            Identity identity,
+            LoginBasis basis,
+            Set<Grant.Right> rights,
+            Instant began,
+            String session,
+            String frontEnd) {
         Instant end = clock.instant().plus(VALIDITY);
-        return sign(new Grant(identity, rights, session, frontEnd, began, end));
+        return sign(new Grant(identity, rights, session, frontEnd, began, end, basis));
     }
 
     /**
@@ -99,9 +115,24 @@ public final class Grants {
         List<Optional<Grant>> grants = tokens.stream().map(it -> read(it, frontEnd)).toList();
         Map<Grant, SessionEnds.Read> reads =
                 sessionEnds.newerThan(grants.stream().flatMap(Optional::stream).toList());
+        Map<Grant, Optional<Renewed>> renewed = new HashMap<>();
+        reads.entrySet().stream()
+                .collect(Collectors.groupingBy(it -> it.getKey().account()))
+                .values()
+                .stream()
+                .gather(Gatherers.mapConcurrent(DomainLimits.AT_ONCE, this::renew))
+                .forEach(renewed::putAll);
         return grants.stream()
-                .map(grant -> grant.flatMap(it -> renew(it, Objects.requireNonNull(reads.get(it)))))
+                .map(it -> it.flatMap(grant -> renewed.getOrDefault(grant, Optional.empty())))
                 .toList();
+    }
+
+    /** Those of one account, one after the other, so that they share their reads. */
+    private Map<Grant, Optional<Renewed>> renew(List<Map.Entry<Grant, SessionEnds.Read>> grants) {
+        return grants.stream()
+                .collect(
+                        Collectors.toMap(
+                                Map.Entry::getKey, it -> renew(it.getKey(), it.getValue())));
     }
 
     /** The grant's time counts from the read, as later ends are unknown. */
@@ -112,9 +143,15 @@ public final class Grants {
                 || read.ends().stream().anyMatch(it -> ends(it, grant))) {
             return Optional.empty();
         }
-        Octets token = sign(grant.until(read.time().plus(VALIDITY)));
-        return Optional.of(
-                new Renewed(token, Duration.between(now, read.time().plus(SessionEnds.AGE))));
+        Duration due = Duration.between(now, read.time().plus(SessionEnds.AGE));
+        return bases.map(it -> it.check(grant, read.time()))
+                .orElse(Optional.of(grant))
+                .map(it -> new Renewed(sign(it.until(read.time().plus(VALIDITY))), due));
+    }
+
+    /** Renews only grants whose credentials are still the present ones. */
+    public void compareWith(PresentCredentials credentials) {
+        bases = Optional.of(new GrantBases(credentials));
     }
 
     /** Sets which login names are in a suspended domain. Their grants are not renewed. */

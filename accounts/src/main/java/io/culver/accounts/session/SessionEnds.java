@@ -68,7 +68,7 @@ final class SessionEnds {
     }
 
     /** A session for another user also ends with the account that acts. */
-    private static List<AccountId> accounts(Grant grant) {
+    static List<AccountId> accounts(Grant grant) {
         return Stream.concat(Stream.of(grant.account()), grant.identity().actingAccount().stream())
                 .toList();
     }

@@ -82,7 +82,13 @@ public record AccessTopic(
         RandomGenerator random = core.node().random();
         var administrators =
                 new Administrators(store.registry(), core.node().peers(), clock, random);
-        var logins = new ConsoleLogins(store.registry(), store.grants(), clock, random);
+        var logins =
+                new ConsoleLogins(
+                        store.registry(),
+                        store.grants(),
+                        core.accounts().presentCredentials(),
+                        clock,
+                        random);
         var links = new LoginLinks(store.registry(), clock, random);
         var demands = new LoginDemands(store.registry(), clock);
         var callers =

@@ -1,11 +1,15 @@
 package io.culver.node.access;
 
+import io.culver.accounts.access.LoginBasis;
+import io.culver.accounts.login.AcceptedLogin;
+import io.culver.accounts.session.PresentCredentials;
 import io.culver.accounts.store.GrantRecords;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
+import io.culver.model.login.Identity;
 import io.culver.node.api.Caller;
 import io.culver.node.api.Table;
 import io.culver.node.api.TextForms;
@@ -29,6 +33,7 @@ public final class ConsoleLogins {
      * @param way absent for a password or a token alone
      * @param spared the end of all sessions that this login has caused itself
      * @param maker of the link by which they came, as the key of a caller; never set before 0.5
+     * @param basis of a login by a password; never set before 0.6
      */
     public record Login(
             String tokenHash,
@@ -38,9 +43,14 @@ public final class ConsoleLogins {
             Instant used,
             Optional<Way> way,
             Optional<Instant> spared,
-            Optional<String> maker) {
+            Optional<String> maker,
+            Optional<LoginBasis> basis) {
         private Login with(String hash, Instant use, Optional<Instant> end) {
-            return new Login(hash, caller, credential, began, use, way, end, maker);
+            return new Login(hash, caller, credential, began, use, way, end, maker, basis);
+        }
+
+        private Login on(Optional<LoginBasis> other) {
+            return new Login(tokenHash, caller, credential, began, used, way, spared, maker, other);
         }
     }
 
@@ -53,10 +63,17 @@ public final class ConsoleLogins {
 
     private final Registry registry;
     private final GrantRecords grants;
+    private final PresentCredentials credentials;
     private final Clock clock;
     private final RandomGenerator random;
 
-    ConsoleLogins(Registry registry, GrantRecords grants, Clock clock, RandomGenerator random) {
+    ConsoleLogins(
+            Registry registry,
+            GrantRecords grants,
+            PresentCredentials credentials,
+            Clock clock,
+            RandomGenerator random) {
+        this.credentials = credentials;
         this.registry = registry;
         this.grants = grants;
         this.clock = clock;
@@ -75,7 +92,7 @@ public final class ConsoleLogins {
 
     Secret begin(
             String holder, Caller caller, String credential, Instant began, Optional<Way> way) {
-        return begin(holder, caller, credential, began, way, Optional.empty());
+        return begin(holder, caller, credential, began, way, Optional.empty(), Optional.empty());
     }
 
     private Secret begin(
@@ -84,7 +101,8 @@ public final class ConsoleLogins {
             String credential,
             Instant began,
             Optional<Way> way,
-            Optional<String> maker) {
+            Optional<String> maker,
+            Optional<LoginBasis> basis) {
         Table<Login> logins = of(holder);
         List<Map.Entry<String, Login>> others =
                 logins.all().stream()
@@ -109,7 +127,8 @@ public final class ConsoleLogins {
                                 clock.instant(),
                                 way,
                                 Optional.empty(),
-                                maker));
+                                maker,
+                                basis));
         return token.text();
     }
 
@@ -120,7 +139,19 @@ public final class ConsoleLogins {
                 LoginLinks.CREDENTIAL,
                 link.made(),
                 Optional.empty(),
-                Optional.of(link.maker()));
+                Optional.of(link.maker()),
+                Optional.empty());
+    }
+
+    Secret beginByPassword(AcceptedLogin login, Caller user, Instant began, Way way) {
+        return begin(
+                login.identity().account().toString(),
+                user,
+                Identity.PASSWORD,
+                began,
+                Optional.of(way),
+                Optional.empty(),
+                Optional.of(login.basis()));
     }
 
     /** Counts as a use. Fails with {@code AUTHENTICATION_FAILED}. */
@@ -142,6 +173,11 @@ public final class ConsoleLogins {
 
     /** Whether a new password, or a command, has ended the account's sessions since the login. */
     boolean wasEnded(Login login, AccountId account) {
+        if (login.basis()
+                .filter(it -> !credentials.find(account, it.user()).bear(it))
+                .isPresent()) {
+            return true;
+        }
         return grants.sessionEnds(Set.of(account)).stream()
                 .filter(it -> !it.time().isBefore(login.began()))
                 .filter(it -> login.spared().map(it.time()::isAfter).orElse(true))
@@ -161,7 +197,8 @@ public final class ConsoleLogins {
      */
     public Secret keepOnly(Secret text, AccountId account, Runnable endingSessions) {
         Token token = Token.parse(TextForms.format(text));
-        if (wasEnded(check(token), account) || !holder(token).equals(account.toString())) {
+        Login login = check(token);
+        if (!holder(token).equals(account.toString()) || wasEnded(login, account)) {
             throw ended();
         }
         Table<Login> logins = of(holder(token));
@@ -170,11 +207,13 @@ public final class ConsoleLogins {
                 .filter(it -> !it.equals(id(token)))
                 .forEach(logins::delete);
         endingSessions.run();
+        Optional<LoginBasis> basis =
+                login.basis().map(it -> credentials.find(account, it.user()).ofPassword(it.user()));
         Token next = Token.random(true, token.holder(), random);
         Instant now = clock.instant();
         return logins.update(
                         id(token),
-                        row -> row.map(it -> it.with(next.hash(), now, Optional.of(now))))
+                        row -> row.map(it -> it.with(next.hash(), now, Optional.of(now)).on(basis)))
                 .map(_ -> next.text())
                 .orElseThrow(ConsoleLogins::ended);
     }

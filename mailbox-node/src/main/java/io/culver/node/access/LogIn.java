@@ -1,6 +1,7 @@
 package io.culver.node.access;
 
 import io.culver.accounts.credential.SecondFactors;
+import io.culver.accounts.login.AcceptedLogin;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -67,17 +68,14 @@ public record LogIn(
                 Secret.of(
                         TextForms.format(password)
                                 + code.map(TextForms::format).orElse("").replace(" ", ""));
-        Identity user = on.topic().passwordCheck().check(account.get(), whole, on.caller());
+        AcceptedLogin login = on.topic().passwordCheck().check(account.get(), whole, on.caller());
+        Identity user = login.identity();
         boolean hasFactor =
                 on.topic().secondFactors().kind(user.account()) == SecondFactors.Kind.CODES;
         Caller caller = on.topic().callers().of(user.user(), user.account());
         return new LoggedIn(
-                logins.begin(
-                        user.account().toString(),
-                        caller,
-                        user.credential(),
-                        began,
-                        Optional.of(new ConsoleLogins.Way(hasFactor, false))));
+                logins.beginByPassword(
+                        login, caller, began, new ConsoleLogins.Way(hasFactor, false)));
     }
 
     @Override

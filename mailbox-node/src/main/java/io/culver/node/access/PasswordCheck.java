@@ -1,6 +1,8 @@
 package io.culver.node.access;
 
+import io.culver.accounts.access.LoginBasis;
 import io.culver.accounts.history.LoginHistory;
+import io.culver.accounts.login.AcceptedLogin;
 import io.culver.accounts.login.Authenticator;
 import io.culver.accounts.throttle.Throttle;
 import io.culver.accounts.throttle.ThrottlePeers;
@@ -18,8 +20,11 @@ import io.culver.model.login.ThrottleLimits;
 import io.culver.node.api.Caller;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Checks a user's password as a login does: guesses wait, and the login history has each try. */
 public final class PasswordCheck {
@@ -47,15 +52,18 @@ public final class PasswordCheck {
      *
      * @param password with the one-time code at its end, if the account has a second factor
      */
-    public Identity check(LoginName user, Secret password, Caller caller) {
+    public AcceptedLogin check(LoginName user, Secret password, Caller caller) {
+        List<LoginBasis> basis = new ArrayList<>(1);
         InetAddress address = address(caller);
         var attempt = LoginAttempt.of(user.value(), address, password, limits);
         await(attempt);
         LoginRequest request = request(Credential.password(user, password), address);
         try {
-            return attempt.check(
-                    () -> history.record(request, this::authenticate),
-                    outcome -> throttle.end(attempt, outcome));
+            Identity identity =
+                    attempt.check(
+                            () -> history.record(request, it -> authenticate(it, basis::add)),
+                            outcome -> throttle.end(attempt, outcome));
+            return new AcceptedLogin(identity, basis.getFirst());
         } catch (MailException refusal) {
             throw refusal.error() == MailError.AUTHENTICATION_FAILED
                     ? Token.refusal("the name, the password or the code is wrong")
@@ -103,8 +111,8 @@ public final class PasswordCheck {
     }
 
     /** A stolen app password must not make further ones, nor switch the second factor off. */
-    private Identity authenticate(LoginRequest request) {
-        Identity identity = authenticator.authenticate(request);
+    private Identity authenticate(LoginRequest request, Consumer<LoginBasis> basis) {
+        Identity identity = authenticator.authenticate(request, _ -> {}, basis);
         if (!identity.credential().equals(Identity.PASSWORD)) {
             throw Token.refusal("App password at the console");
         }

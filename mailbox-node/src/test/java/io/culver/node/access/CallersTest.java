@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.credential.CredentialRepository;
+import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.session.PresentCredentials;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
@@ -42,7 +45,16 @@ class CallersTest {
     private final Administrators administrators =
             new Administrators(store.registry(), Peers.NONE, clock, random);
     private final ConsoleLogins logins =
-            new ConsoleLogins(store.registry(), store.grants(), clock, random);
+            new ConsoleLogins(
+                    store.registry(),
+                    store.grants(),
+                    new PresentCredentials(
+                            store.directory(),
+                            new CredentialRepository(store.credentials()),
+                            new LoginsByAccountId(
+                                    store.registry(), store.directory(), new NameForms(""), clock)),
+                    clock,
+                    random);
     private final Callers callers =
             new Callers(
                     administrators,

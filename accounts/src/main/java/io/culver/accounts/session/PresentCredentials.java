@@ -1,0 +1,81 @@
+package io.culver.accounts.session;
+
+import io.culver.accounts.access.ExtraCredential;
+import io.culver.accounts.access.LoginBasis;
+import io.culver.accounts.credential.AppPasswords;
+import io.culver.accounts.credential.CredentialRepository;
+import io.culver.accounts.directory.LoginsByAccountId;
+import io.culver.accounts.password.Passwords;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.login.Identity;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Reads with what a user can log in now. So a session ends also if the record of its end was never
+ * written.
+ */
+public record PresentCredentials(
+        AccountDirectory directory, CredentialRepository credentials, LoginsByAccountId names) {
+    /**
+     * The credentials of one account, without their secrets.
+     *
+     * @param password its mark; absent if an earlier version has renamed the account, so that its
+     *     id does not find it
+     * @param ids of those besides the password
+     */
+    public record Found(
+            boolean mayLogIn, Optional<String> password, String secondFactor, Set<String> ids) {
+        /** Whether a login may continue. Removing a second factor ends none. */
+        public boolean bear(LoginBasis basis) {
+            if (basis.credential().startsWith(AppPasswords.ID_PREFIX)) {
+                return mayLogIn && ids.contains(basis.credential());
+            }
+            boolean isSame =
+                    password.map(basis.password()::equals).orElse(true)
+                            && (secondFactor.isEmpty()
+                                    || secondFactor.equals(basis.secondFactor()));
+            return mayLogIn && (basis.password().isEmpty() || isSame);
+        }
+
+        /**
+         * A login by an unknown password, as at an earlier version, rests on the present one from
+         * now on.
+         */
+        public LoginBasis complete(LoginBasis basis) {
+            return basis.password().isEmpty() && basis.credential().equals(Identity.PASSWORD)
+                    ? ofPassword(basis.user())
+                    : basis;
+        }
+
+        /** The basis of a login by the present password. */
+        public LoginBasis ofPassword(LoginName user) {
+            return new LoginBasis(user, Identity.PASSWORD, password.orElse(""), secondFactor);
+        }
+    }
+
+    /** Two reads, unless the account has lost this name. */
+    public Found find(AccountId account, LoginName name) {
+        Optional<DirectoryEntry> entry =
+                entry(account, name)
+                        .or(() -> names.find(account).flatMap(it -> entry(account, it.current())));
+        boolean mayLogIn =
+                entry.map(it -> !it.isDisabled())
+                        .orElseGet(() -> directory.findDeletion(account).isEmpty());
+        List<ExtraCredential> own = credentials.list(account);
+        return new Found(
+                mayLogIn,
+                entry.map(it -> Passwords.markOf(it.hash())),
+                LoginBasis.secondFactorIn(own),
+                own.stream().map(ExtraCredential::id).collect(Collectors.toUnmodifiableSet()));
+    }
+
+    private Optional<DirectoryEntry> entry(AccountId account, LoginName name) {
+        return directory.findQuickly(name).filter(it -> it.account().equals(account));
+    }
+}
