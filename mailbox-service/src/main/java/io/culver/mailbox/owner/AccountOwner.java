@@ -4,6 +4,7 @@ import io.culver.mailbox.codec.StoredOutline;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.OpenCommit;
 import io.culver.mailbox.domain.Outline;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.CheckpointLimits;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -169,6 +171,11 @@ public final class AccountOwner {
     /** Executes several requests in this order, in one commit if possible. */
     public void executeAll(List<Request> all) {
         requests.executeAll(all);
+    }
+
+    /** Executes the requests of a plan in one commit, or none. See {@link Request.Planned}. */
+    public void executeTogether(String name, Consumer<OpenCommit> plan) {
+        var _ = execute(new OpId(environment.newId()), new Request.Planned(name, plan));
     }
 
     /** The first of {@code count} unused email ids in a row, for contents that are to be stored. */

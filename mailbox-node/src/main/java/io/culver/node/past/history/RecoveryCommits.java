@@ -6,13 +6,9 @@ import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.SelectedRows;
 import io.culver.mailbox.owner.AccountOwner;
-import io.culver.model.AccessControlList;
-import io.culver.model.AclEntry;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
-import io.culver.model.Rights;
-import io.culver.model.RightsChange;
 import io.culver.model.SpecialUse;
 import io.culver.model.UidSet;
 import java.util.ArrayList;
@@ -137,11 +133,11 @@ final class RecoveryCommits {
     /** Creates the mailbox, and subscribes to it: many programs show no others. */
     private void prepare(Recovered.Mailbox it) {
         Optional<MailboxState> past = target(it).past;
-        if (it.isCreated()) {
-            restorer.create(
-                    it.name(),
-                    past.flatMap(MailboxState::use).filter(use -> mayHave(it.name(), use)));
-            past.ifPresent(before -> narrowRights(it.name(), before.acl()));
+        if (it.isCreated() && past.isPresent()) {
+            Optional<SpecialUse> use = past.get().use().filter(found -> mayHave(it.name(), found));
+            new RestoredFolder(it.name(), use, past.get().acl()).create(owner);
+        } else if (it.isCreated()) {
+            restorer.create(it.name(), Optional.empty());
         }
         if (past.isPresent() || it.renamedFrom().isPresent()) {
             var _ = restorer.execute(new Request.Subscribe(it.name()));
@@ -155,24 +151,6 @@ final class RecoveryCommits {
         return !DiscardedMail.isInTrash(plan.now(), name)
                 && owner.current().mailboxes().stream()
                         .noneMatch(it -> it.use().equals(Optional.of(use)));
-    }
-
-    /** A new mailbox is shared like its parent, but nobody may read there who could not before. */
-    private void narrowRights(MailboxName name, AccessControlList before) {
-        List<AclEntry> inherited = owner.current().requireMailbox(name).acl().entries();
-        for (AclEntry it : inherited) {
-            if (!it.isNegative()) {
-                Rights had = before.rightsIn(it.identifier(), false);
-                var lost = new RightsChange.Remove(it.rights().minus(had));
-                var _ = restorer.execute(new Request.SetAcl(name, it.identifier(), false, lost));
-            }
-        }
-        for (AclEntry it : before.entries()) {
-            if (it.isNegative() && !inherited.isEmpty()) {
-                var denied = new RightsChange.Add(it.rights());
-                var _ = restorer.execute(new Request.SetAcl(name, it.identifier(), true, denied));
-            }
-        }
     }
 
     private Recovered.Mailbox fill(Recovered.Mailbox it) {
