@@ -2,6 +2,7 @@ package io.culver.lmtp;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -161,5 +162,17 @@ class FilteredAccountTest {
             assertEquals(expected, new String(edited.open().readAllBytes(), US_ASCII));
             assertEquals(expected.length(), edited.size().octets());
         }
+    }
+
+    /** As two front ends do that want to answer the same sender. */
+    @Test
+    void onlyTheFirstCallerRemembersAnIdAsNew() {
+        String key = SeenIds.key("reply");
+        Duration week = Duration.ofDays(7);
+        assertTrue(accounts.rememberIfNew(ada.account(), key, week));
+        assertFalse(accounts.rememberIfNew(ada.account(), key, week));
+
+        accounts.remember(ada.account(), Map.of(key, Duration.ZERO));
+        assertTrue(accounts.rememberIfNew(ada.account(), key, week));
     }
 }

@@ -90,8 +90,7 @@ final class FilteredDelivery {
             result = rejects.isEmpty() ? new FilterResult.Accepted() : refuse(rejects.getFirst());
             notifyUser();
             outcome.seen().forEach(it -> seen.put(SeenIds.key(it.id()), it.lifetime()));
-            // Before it is sent: the sender's next message may come while the relay is slow.
-            reply.ifPresent(it -> seen.put(SeenIds.key(id(it)), it.interval()));
+
             if (!deliveryId.isEmpty()) {
                 notifications.forEach(it -> seen.put(SeenIds.key(id(it)), REPETITION));
             }
@@ -197,8 +196,23 @@ final class FilteredDelivery {
     }
 
     private void reply(Action.Reply reply) {
-        if (replies.begin(keyInProcess(reply), reply.interval(), clock.instant())) {
+        if (replies.begin(keyInProcess(reply), reply.interval(), clock.instant())
+                && isFirst(reply)) {
             actions.replyLater(Replies.of(reply, delivery), failure -> notReplied(reply, failure));
+        }
+    }
+
+    /** The commit that remembers the sender decides among all front ends. */
+    private boolean isFirst(Action.Reply reply) {
+        try {
+            if (actions.rememberIfNew(SeenIds.key(id(reply)), reply.interval())) {
+                return true;
+            }
+            replies.forget(keyInProcess(reply)); // the other front end's reply may still fail
+            return false;
+        } catch (RuntimeException failure) {
+            actions.failed(failure);
+            return !is(failure, MailError.OUTCOME_UNKNOWN);
         }
     }
 

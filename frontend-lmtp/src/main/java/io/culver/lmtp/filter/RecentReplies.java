@@ -6,9 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * The automatic replies that this process has begun lately. Messages of one sender that are
- * delivered at the same time all read the account's remembered ids before any of them is answered.
- * Thread-safe.
+ * The automatic replies that this process has begun lately. They keep a sender from getting several
+ * while the account cannot remember one, or its node is one before 0.6. Thread-safe.
  */
 final class RecentReplies {
     /** MTAs wait no longer for a delivery. Later ones find the reply in the account. */

@@ -194,6 +194,10 @@ final class RecipientActions {
         store.remember(account(), seen);
     }
 
+    boolean rememberIfNew(String key, Duration time) {
+        return store.rememberIfNew(account(), key, time);
+    }
+
     /** Logs a failure that leaves the message in INBOX, or that of a reply. */
     void failed(RuntimeException failure) {
         log.atInfo()

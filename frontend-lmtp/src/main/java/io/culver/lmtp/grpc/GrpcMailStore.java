@@ -194,6 +194,24 @@ public final class GrpcMailStore implements MailStore {
         }
     }
 
+    @Override
+    public boolean rememberIfNew(AccountId account, String key, Duration time) {
+        var request =
+                RememberRequest.newBuilder()
+                        .setAccountId(IdCodec.encode(account))
+                        .setOnlyIfNew(true);
+        request.addSeenBuilder().setKey(key).setSeconds((int) time.toSeconds());
+        try {
+            var _ = calls.change(request, it -> filters(account).remember(it.build()));
+            return true;
+        } catch (MailException refusal) {
+            if (refusal.error() != MailError.ALREADY_EXISTS) {
+                throw refusal;
+            }
+            return false;
+        }
+    }
+
     private FiltersGrpc.FiltersBlockingStub filters(AccountId account) {
         return Calls.within(CallLimits.CALL, FiltersGrpc.newBlockingStub(nodes.of(account)))
                 .withInterceptors(FILTER);

@@ -171,6 +171,16 @@ class FilteredDeliveryTest {
         @Override
         public void note(AccountId account, Undelivered mail) {}
 
+        /** Whether another front end remembers each id first. */
+        boolean isOvertaken;
+
+        @Override
+        public boolean rememberIfNew(AccountId account, String key, Duration time) {
+            boolean isNew = !seen.contains(key) && !isOvertaken;
+            remember(account, Map.of(key, time));
+            return isNew;
+        }
+
         @Override
         public void remember(AccountId account, Map<String, Duration> ids) {
             step("remember " + ids.size());
@@ -363,6 +373,14 @@ class FilteredDeliveryTest {
         assertEquals(
                 List.of("store INBOX", "remember 1", "reply ada@example.com"),
                 deliver(away.replace("away\"", "back soon\"")));
+    }
+
+    @Test
+    void leavesTheReplyToTheFrontEndThatWasFirst() {
+        steps.isOvertaken = true;
+        assertEquals(
+                List.of("store INBOX", "remember 1"),
+                deliver("require \"vacation\"; vacation \"away\";"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.culver.model.sieve.SeenIds;
 import io.culver.model.sieve.UserScripts;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,12 @@ final class MetadataDecisions {
 
     /** See {@link SeenIds}. */
     Decision remember(Request.RememberIds request) {
+        if (request.onlyIfNew()
+                && !Collections.disjoint(
+                        SeenIds.keys(state.annotations().values(), request.now()),
+                        request.expiries().keySet())) {
+            throw new MailException(MailError.ALREADY_EXISTS, "The id is remembered already");
+        }
         return changeAccount(
                 SeenIds.add(state.annotations().values(), request.expiries(), request.now()));
     }

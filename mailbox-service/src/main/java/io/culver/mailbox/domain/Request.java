@@ -223,10 +223,16 @@ public sealed interface Request {
      * Remembers ids for the account's mail filter. Can fail with {@code LIMIT}. See {@link SeenIds}
      *
      * @param expiries for the key of each id, when it is forgotten
+     * @param onlyIfNew whether to fail with {@code ALREADY_EXISTS} if one of them is remembered
      */
-    record RememberIds(Map<String, Instant> expiries, Instant now) implements Request {
+    record RememberIds(Map<String, Instant> expiries, Instant now, boolean onlyIfNew)
+            implements Request {
         public RememberIds {
             expiries = Map.copyOf(expiries);
+        }
+
+        public RememberIds(Map<String, Instant> expiries, Instant now) {
+            this(expiries, now, false);
         }
     }
 

@@ -66,10 +66,7 @@ public record RequestDigest(int value) {
                 text.add("acl").add(it.mailbox()).add(it.isNegative() ? "-" : "");
                 text.add(it.identifier().name()).add(it.change().toString());
             }
-            case Request.RememberIds it ->
-                    new TreeMap<>(it.expiries())
-                            .forEach((key, expiry) ->
-                                    text.add("remember").add(key).add(expiry.getEpochSecond()));
+            case Request.RememberIds it -> remembering(it, text);
             case Request.SetMetadata it -> {
                 text.add("metadata").add(it.mailbox().map(MailboxName::value).orElse(""));
                 new TreeMap<>(it.values())
@@ -152,5 +149,14 @@ public record RequestDigest(int value) {
                 throw new IllegalStateException("every Java has SHA-256", e);
             }
         }
+    }
+
+    /** A request for new ids is retried, and then has other times. */
+    private static void remembering(Request.RememberIds request, Text text) {
+        new TreeMap<>(request.expiries())
+                .forEach((key, expiry) ->
+                        text.add("remember")
+                                .add(key)
+                                .add(request.onlyIfNew() ? 0 : expiry.getEpochSecond()));
     }
 }

@@ -7,6 +7,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Undelivered;
+import io.culver.proto.AttemptCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.FiltersGrpc;
 import io.culver.proto.mailbox.v1.NoteUndeliveredRequest;
@@ -57,7 +58,12 @@ public final class FiltersGrpcService extends FiltersGrpc.FiltersImplBase {
             expiries.put(seen.getKey(), now.plusSeconds(seconds));
         }
         AccountOwner owner = owners.owner(IdCodec.accountId(request.getAccountId()));
-        owner.executeAll(List.of(new Request.RememberIds(expiries, now)));
+        var change = new Request.RememberIds(expiries, now, request.getOnlyIfNew());
+        if (change.onlyIfNew()) {
+            var _ = owner.execute(AttemptCodec.decode(request), change);
+        } else {
+            owner.executeAll(List.of(change));
+        }
         Unary.answer(response, RememberResponse.getDefaultInstance());
     }
 

@@ -155,4 +155,25 @@ class FiltersTest {
                                 .addSeen(seen)
                                 .build());
     }
+
+    @Test
+    void aRetryIsNotRefusedForItsOwnNewId() {
+        var request =
+                RememberRequest.newBuilder()
+                        .setAccountId(running.account)
+                        .setOnlyIfNew(true)
+                        .setOpId(RunningService.newOp());
+        request.addSeenBuilder().setKey(SeenIds.key("reply")).setSeconds(60);
+        var _ = filters.remember(request.build());
+
+        request.getSeenBuilder(0).setSeconds(61); // as a second later
+        var _ = filters.remember(request.setMayBeDone(true).build());
+
+        request.setOpId(RunningService.newOp()).setMayBeDone(false);
+        assertEquals(
+                MailError.ALREADY_EXISTS,
+                refusal(() -> {
+                    var _ = filters.remember(request.build());
+                }));
+    }
 }
