@@ -24,6 +24,7 @@ import java.util.Optional;
         right = Right.SYSTEM,
         needs = Release.V0_3,
         task = true,
+        takesLong = true,
         text = {
             "Adds a domain, with a standard quota for its accounts and limits for all of them.",
             "Its existing accounts must be within the limits. The first domain that is added takes longer, as all accounts are indexed. An interrupted command can be run again."

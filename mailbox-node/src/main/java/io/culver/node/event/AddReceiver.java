@@ -27,6 +27,7 @@ import java.util.Set;
         right = Right.CONTENT,
         needs = Release.V0_3,
         task = true,
+        takesLong = true,
         text = {
             "Adds a program that gets events: by signed calls to its address, or else by event follow.",
             "It gets the events of all changes that begin after this command has ended."
