@@ -139,7 +139,7 @@ class AccountsTest {
         });
 
         assertThrows(MailException.class, () -> accounts.deletion().delete(ADA));
-        accounts.deletion().delete(ADA);
+        accounts.intents().finishOwn();
 
         assertEquals(List.of(AccessChange.DELETED, AccessChange.DELETED), announced);
     }
