@@ -35,8 +35,9 @@ public record CreateMailbox(
     @Override
     public Done run(Call<MailboxTopic> on) {
         var mailboxes = new Mailboxes(on, account);
-        mailboxes.change(new Request.CreateMailbox(mailbox, Optional.empty()));
-        mailboxes.changeSubscriptions(List.of(new Request.Subscribe(mailbox)));
+        mailboxes.change(
+                new Request.CreateMailbox(mailbox, Optional.empty()),
+                List.of(new Request.Subscribe(mailbox)));
         return new Done();
     }
 

@@ -46,8 +46,8 @@ public record DeleteMailbox(
                             + messages
                             + " messages: give --with-messages to delete them, too");
         }
-        mailboxes.change(new Request.DeleteMailbox(mailbox));
-        mailboxes.changeSubscriptions(List.of(new Request.Unsubscribe(mailbox)));
+        mailboxes.change(
+                new Request.DeleteMailbox(mailbox), List.of(new Request.Unsubscribe(mailbox)));
         return new Done();
     }
 

@@ -1,6 +1,7 @@
 package io.culver.node.mailbox;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.OpenCommit;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.model.AccountId;
@@ -12,6 +13,8 @@ import io.culver.model.MailboxName;
 import io.culver.model.Octets;
 import io.culver.node.api.Call;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,12 +46,35 @@ final class Mailboxes {
     }
 
     /**
-     * Follows a change that is made: so it does without the subscriptions for which there is no
-     * room.
+     * Makes a change in one commit with the subscriptions that follow it, as far as those fit. Does
+     * without subscriptions for which the account has no room.
      */
-    void changeSubscriptions(List<Request> requests) {
+    void change(Request request, List<Request> subscriptions) {
+        Deque<Request> rest = new ArrayDeque<>();
+        owner.executeTogether(
+                "mailbox",
+                commit -> {
+                    var _ = commit.add(request);
+                    rest.clear();
+                    rest.addAll(subscriptions);
+                    addWhileRoom(rest, commit);
+                });
+        unlessLimited(() -> owner.executeAll(List.copyOf(rest)));
+    }
+
+    private static void addWhileRoom(Deque<Request> requests, OpenCommit commit) {
         try {
-            owner.executeAll(requests);
+            while (!requests.isEmpty()) {
+                unlessLimited(() -> commit.add(requests.getFirst()));
+                requests.removeFirst();
+            }
+        } catch (OpenCommit.Full _) { // the next commits take the rest
+        }
+    }
+
+    private static void unlessLimited(Runnable step) {
+        try {
+            step.run();
         } catch (MailException refusal) {
             if (refusal.error() != MailError.LIMIT) {
                 throw refusal;

@@ -46,8 +46,8 @@ public record RenameMailbox(
                         .map(ListedMailbox::name)
                         .filter(it -> it.equals(mailbox) || it.isBelow(mailbox))
                         .toList();
-        mailboxes.change(new Request.RenameMailbox(mailbox, newName));
-        mailboxes.changeSubscriptions(
+        mailboxes.change(
+                new Request.RenameMailbox(mailbox, newName),
                 mailbox.isInbox()
                         ? List.of(new Request.Subscribe(newName))
                         : subscribed.stream()
