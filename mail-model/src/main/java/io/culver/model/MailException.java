@@ -62,6 +62,13 @@ public sealed class MailException extends RuntimeException permits LimitExceptio
         return error == MailError.UNAVAILABLE || error == MailError.OUTCOME_UNKNOWN;
     }
 
+    /** This failure, as that of a request which has already written something. */
+    public MailException afterWrite() {
+        return error == MailError.UNAVAILABLE
+                ? new MailException(MailError.OUTCOME_UNKNOWN, String.valueOf(getMessage()))
+                : this;
+    }
+
     public MailError error() {
         return error;
     }

@@ -69,11 +69,7 @@ public final class TimeLimit {
         try {
             return new WritePermit(this::requireWanted, () -> hasWritten = true).get(work);
         } catch (MailException failure) {
-            if (hasWritten && failure.error() == MailError.UNAVAILABLE) {
-                throw new MailException(
-                        MailError.OUTCOME_UNKNOWN, String.valueOf(failure.getMessage()));
-            }
-            throw failure;
+            throw hasWritten ? failure.afterWrite() : failure;
         }
     }
 

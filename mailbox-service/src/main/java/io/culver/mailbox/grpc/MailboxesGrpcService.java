@@ -151,7 +151,7 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
             owner.executeAll(List.of(new Request.Subscribe(name)));
         } catch (MailException refusal) {
             if (refusal.error() != MailError.LIMIT) {
-                throw refusal;
+                throw refusal.afterWrite();
             }
         }
     }
@@ -240,7 +240,11 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
         if (change.mailbox().isEmpty()
                 && change.values().containsKey(AnnotationName.SHARED_ACCOUNT)) {
             AccountId account = IdCodec.accountId(request.getAccountId());
-            identifiers.renew(account, access.own(request.getAccountId()).current());
+            try {
+                identifiers.renew(account, access.own(request.getAccountId()).current());
+            } catch (MailException failure) {
+                throw failure.afterWrite();
+            }
         }
         Unary.answer(response, SetMetadataResponse.getDefaultInstance());
     }
