@@ -13,6 +13,7 @@ import io.culver.accounts.store.Intent;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.accounts.store.StoredLogins;
 import io.culver.model.AccountId;
+import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -73,6 +74,7 @@ public final class Accounts {
         this.random = random;
         intents.finishBy(Intent.Kind.RENAME, it -> finishRename(it.intent()));
         intents.finishBy(Intent.Kind.SHARING, it -> copyName(it.intent()));
+        intents.finishBy(Intent.Kind.MEMBERSHIP, it -> finishMembership(it.intent()));
     }
 
     /** The unfinished operations on these accounts. */
@@ -337,6 +339,20 @@ public final class Accounts {
                                     .account());
                     copyName(claim.intent());
                 });
+    }
+
+    /** Adds a user to a group, or removes them. Fails as {@link Groups#add}. */
+    public void setMember(GroupName group, LoginName user, boolean isMember) {
+        BiConsumer<GroupName, LoginName> change = isMember ? groups::add : groups::remove;
+        intents.run(
+                Intent.Kind.MEMBERSHIP,
+                find(user),
+                List.of(user, group.identifier()),
+                _ -> change.accept(group, user));
+    }
+
+    private void finishMembership(Intent intent) {
+        GroupName.of(intent.names().getLast()).ifPresent(it -> groups.settle(it, intent.account()));
     }
 
     /** As {@link AccountNames#removeAlias}, and records that the name was given up. */

@@ -192,7 +192,7 @@ public final class Groups {
         }
         // In this order, so that no negative right lapses in between.
         next.stream().filter(it -> !present.contains(it)).forEach(it -> add(it, user));
-        present.stream().filter(it -> !next.contains(it)).forEach(it -> remove(it, user.account()));
+        present.stream().filter(it -> !next.contains(it)).forEach(it -> drop(it, user.account()));
     }
 
     private static Stream<GroupName> named(Set<GroupName> groups) {
@@ -221,6 +221,23 @@ public final class Groups {
         records.delete(usersOf(group), user);
     }
 
+    /** As {@link #remove}, for callers who find the group by the user's record: that goes last. */
+    private void drop(GroupName group, AccountId user) {
+        records.delete(usersOf(group), user);
+        records.delete(groupsOf(user), SharingRecords.group(group));
+    }
+
+    /**
+     * Takes a user off a group's list unless their own record has the group. Mail to the group goes
+     * to all on that list.
+     */
+    void settle(GroupName group, AccountId user) {
+        Set<GroupName> own = recorded(user);
+        group.spellings().stream()
+                .filter(it -> !own.contains(it))
+                .forEach(it -> records.delete(usersOf(it), user));
+    }
+
     /** Shows a user by another name from now on. */
     void rename(AccountId user, LoginName next) {
         var renamed = new SharingRecords.Owner(user, next);
@@ -229,7 +246,7 @@ public final class Groups {
 
     /** Removes a user from all groups. */
     public void removeFromAll(AccountId user) {
-        recorded(user).forEach(group -> remove(group, user));
+        recorded(user).forEach(group -> drop(group, user));
     }
 
     /** Removes a group with its users from all lists. Can be repeated. */

@@ -35,6 +35,9 @@ public record Intent(
         /** A change of how guests find the account's mailboxes. */
         SHARING,
 
+        /** Joining or leaving the group that is the intent's last name. */
+        MEMBERSHIP,
+
         /** An unpack or a move. */
         ARRIVAL,
 

@@ -53,7 +53,7 @@ public record EarlierTopic(List<BindableService> operatorServices) implements To
                                 logins.loginHistory()),
                         new LimitAdministrationGrpcService(
                                 logins.throttle(), core.node().peers().throttles()),
-                        new GroupAdministrationGrpcService(accounts.groups()),
+                        new GroupAdministrationGrpcService(accounts),
                         new SearchAdministrationGrpcService(
                                 accounts, mail.owners(), search, streaming)));
     }

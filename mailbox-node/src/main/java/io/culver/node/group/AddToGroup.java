@@ -36,7 +36,7 @@ public record AddToGroup(
                 throw AddGroupAddress.tooManyUsers();
             }
         }
-        on.accounts().groups().add(group, user);
+        on.accounts().setMember(group, user, true);
         return new Done();
     }
 

@@ -26,7 +26,7 @@ public record RemoveFromGroup(
 
     @Override
     public Done run(Call<GroupTopic> on) {
-        on.accounts().groups().remove(group, user);
+        on.accounts().setMember(group, user, false);
         return new Done();
     }
 

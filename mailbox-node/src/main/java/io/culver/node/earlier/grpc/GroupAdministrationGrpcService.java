@@ -1,5 +1,6 @@
 package io.culver.node.earlier.grpc;
 
+import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.Groups;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
@@ -20,23 +21,29 @@ import io.grpc.stub.StreamObserver;
 public final class GroupAdministrationGrpcService
         extends GroupAdministrationGrpc.GroupAdministrationImplBase {
     private final Groups groups;
+    private final Accounts accounts;
 
-    public GroupAdministrationGrpcService(Groups groups) {
-        this.groups = groups;
+    public GroupAdministrationGrpcService(Accounts accounts) {
+        this.accounts = accounts;
+        this.groups = accounts.groups();
     }
 
     @Override
     public void addToGroup(AddToGroupRequest request, StreamObserver<AddToGroupResponse> response) {
-        groups.add(
-                NameCodec.groupName(request.getGroup()), NameCodec.loginName(request.getLogin()));
+        accounts.setMember(
+                NameCodec.groupName(request.getGroup()),
+                NameCodec.loginName(request.getLogin()),
+                true);
         Unary.answer(response, AddToGroupResponse.getDefaultInstance());
     }
 
     @Override
     public void removeFromGroup(
             RemoveFromGroupRequest request, StreamObserver<RemoveFromGroupResponse> response) {
-        groups.remove(
-                NameCodec.groupName(request.getGroup()), NameCodec.loginName(request.getLogin()));
+        accounts.setMember(
+                NameCodec.groupName(request.getGroup()),
+                NameCodec.loginName(request.getLogin()),
+                false);
         Unary.answer(response, RemoveFromGroupResponse.getDefaultInstance());
     }
 
