@@ -115,6 +115,7 @@ public record DomainErasure(
         return domains.directory()
                 .findDeletion(user)
                 .filter(it -> !accounts.deletion().isRestorable(it))
+                .filter(it -> accounts.deletion().findLive(it).isEmpty())
                 .isPresent();
     }
 
