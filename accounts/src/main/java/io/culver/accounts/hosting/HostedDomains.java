@@ -283,6 +283,35 @@ public final class HostedDomains {
         return begun.isPresent();
     }
 
+    /** Ends the reservations and the recounts that were interrupted. One read for each domain. */
+    public void settleAbandoned(Runnable progress) {
+        List<DomainName> some = names("", DomainLimits.INDEXED_AT_ONCE);
+        while (!some.isEmpty()) {
+            for (DomainName domain : some) {
+                progress.run();
+                settleAbandoned(domain, progress);
+            }
+            some = names(some.getLast().value(), DomainLimits.INDEXED_AT_ONCE);
+        }
+    }
+
+    private void settleAbandoned(DomainName domain, Runnable progress) {
+        long recent = clock.instant().minus(DomainLimits.ABANDONED_COUNT).toEpochMilli();
+        try {
+            if (usageUpdates
+                            .settleAbandoned(domain)
+                            .filter(it -> it.isCounting() && it.count() < recent)
+                            .isPresent()
+                    && recount(domain, progress)) {
+                quotas.announceIfUsed();
+            }
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) { // the domain's next use reports that
+                throw failure;
+            }
+        }
+    }
+
     private void buildIndex(Runnable progress) {
         while (!index.buildFurther()) {
             progress.run();

@@ -46,5 +46,11 @@ public final class DomainLimits {
     /** How long a node caches these, in case another died before it announced its change. */
     public static final Duration UNANNOUNCED = Duration.ofMinutes(10);
 
+    /** After this time, a round begins an unfinished count of a domain anew. */
+    public static final Duration ABANDONED_COUNT = Duration.ofDays(1);
+
+    /** Between two rounds that read each domain for what was interrupted. */
+    public static final Duration BETWEEN_SETTLINGS = Duration.ofMinutes(15);
+
     private DomainLimits() {}
 }

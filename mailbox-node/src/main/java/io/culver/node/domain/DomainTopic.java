@@ -2,6 +2,7 @@ package io.culver.node.domain;
 
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.hosting.SuspendedDomains;
+import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.StoreCopy;
@@ -90,7 +91,16 @@ public record DomainTopic(
 
     @Override
     public List<Round> rounds() {
-        return List.of(Round.every(Journal.BETWEEN_EXPIRIES, "old-audit-lines", this::expire));
+        return List.of(
+                Round.every(Journal.BETWEEN_EXPIRIES, "old-audit-lines", this::expire),
+                Round.every(DomainLimits.BETWEEN_SETTLINGS, "ledgers", this::settle)
+                        .firstAfter(DomainLimits.BETWEEN_SETTLINGS));
+    }
+
+    private void settle(Pass pass) {
+        if (pass.leads() && !copy.isHeld()) {
+            domains.settleAbandoned(pass::giveWay);
+        }
     }
 
     private void expire(Pass pass) {
