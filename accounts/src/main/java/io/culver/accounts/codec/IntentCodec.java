@@ -21,6 +21,7 @@ public final class IntentCodec {
                         .setSince(intent.since().toEpochMilli())
                         .setAttempt(intent.attempt().toString())
                         .setFreeFrom(intent.freeFrom().toEpochMilli())
+                        .addAllEmailBlocks(intent.emailBlocks())
                         .build());
     }
 
@@ -37,6 +38,7 @@ public final class IntentCodec {
                 it.getNamesList().stream().map(LoginName::new).toList(),
                 Instant.ofEpochMilli(it.getSince()),
                 UUID.fromString(it.getAttempt()),
-                Instant.ofEpochMilli(it.getFreeFrom()));
+                Instant.ofEpochMilli(it.getFreeFrom()),
+                it.getEmailBlocksList());
     }
 }

@@ -27,11 +27,11 @@ import org.slf4j.LoggerFactory;
 public final class Claim {
     private static final Logger log = LoggerFactory.getLogger(Claim.class);
 
-    private final Intent intent;
     private final IntentRows rows;
     private final StoreLayout.Kind store;
     private final Clock clock;
     private final Lock turn = new ReentrantLock();
+    private volatile Intent intent;
     private volatile Instant renewed;
     private volatile State state = State.HELD;
 
@@ -97,6 +97,21 @@ public final class Claim {
 
     private boolean freeFrom(IntentRows.Stored own, Instant time) {
         return rows.swap(Optional.of(own), intent.claimedBy(intent.attempt(), time));
+    }
+
+    /** Records where contents are about to be written, so that a finisher finds them. */
+    public void note(long emailBlock) {
+        Intent next = intent.plus(emailBlock);
+        change(own -> {
+            if (rows.swap(
+                    Optional.of(own), next.claimedBy(next.attempt(), own.intent().freeFrom()))) {
+                intent = next;
+            }
+        });
+        if (!intent.equals(next)) {
+            throw new MailException(
+                    MailError.UNAVAILABLE, "The operation's progress was not stored: try again");
+        }
     }
 
     /** Nothing is left to do. Does not fail: a row that stays is only finished once more. */

@@ -71,15 +71,7 @@ record IntentRows(Registry registry) {
                     .addKeyValue("account", account)
                     .log(
                             "Record of an unfinished operation is damaged; run 'culver account verify'");
-            return new Stored(
-                    row,
-                    new Intent(
-                            account,
-                            Intent.Kind.NONE,
-                            List.of(),
-                            Instant.EPOCH,
-                            new UUID(0, 0),
-                            Instant.EPOCH));
+            return new Stored(row, Intent.of(account, Intent.Kind.NONE, List.of(), Instant.EPOCH));
         }
     }
 }

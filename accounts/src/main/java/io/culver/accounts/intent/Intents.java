@@ -13,14 +13,13 @@ import io.culver.storage.StoreLayout;
 import io.culver.storage.WritePermit;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -43,12 +42,13 @@ public final class Intents {
     private final Clock clock;
     private final RandomGenerator random;
     private final Map<Intent.Kind, Consumer<Claim>> finishers = new ConcurrentHashMap<>();
-    private final List<Predicate<Intent.Kind>> postponed = new CopyOnWriteArrayList<>();
 
     /** The claims of this node whose rows may be stored, by their attempts. */
     private final Map<UUID, Claim> own = new ConcurrentHashMap<>();
 
     private volatile StoreLayout.Kind store = StoreLayout.Kind.MEMORY;
+    private volatile BooleanSupplier isResting = () -> false;
+    private volatile Predicate<Intent.Kind> isPostponed = _ -> false;
 
     public Intents(Registry registry, Clock clock, RandomGenerator random) {
         this.rows = new IntentRows(registry);
@@ -66,13 +66,17 @@ public final class Intents {
         finishers.put(kind, finisher);
     }
 
-    /** Adds when rounds must leave intents as they are. The account's next operation drops them. */
-    public void postpone(Predicate<Intent.Kind> condition) {
-        postponed.add(condition);
+    /**
+     * Sets when another site decides about the accounts. Then nothing is finished, and an account's
+     * next operation drops its intent.
+     */
+    public void restWhile(BooleanSupplier condition) {
+        isResting = condition;
     }
 
-    private boolean isPostponed(Intent intent) {
-        return postponed.stream().anyMatch(it -> it.test(intent.kind()));
+    /** Sets which intents are left to their accounts' next operations for now. */
+    public void postpone(Predicate<Intent.Kind> condition) {
+        isPostponed = condition;
     }
 
     /** The operation that runs on an account, or was interrupted. */
@@ -124,13 +128,14 @@ public final class Intents {
             if (earlier.isPresent() && !isFree(earlier.get())) {
                 WritePermit.current().require();
                 LockSupport.parkNanos(IntentLimits.POLL.toNanos());
-            } else if (earlier.filter(it -> it.kind() != Intent.Kind.NONE && !isPostponed(it))
+            } else if (earlier.filter(
+                            it -> it.kind() != Intent.Kind.NONE && !isResting.getAsBoolean())
                     .isPresent()) {
                 finish(stored.orElseThrow());
             } else {
-                Instant now = clock.instant();
+
                 Optional<Claim> claim =
-                        take(stored, new Intent(account, kind, names, now, new UUID(0, 0), now));
+                        take(stored, Intent.of(account, kind, names, clock.instant()));
                 if (claim.isPresent()) {
                     return claim.get();
                 }
@@ -231,7 +236,7 @@ public final class Intents {
                                 < 0
                         || rows.delete(stored);
             }
-            if (isFree(intent) && !isPostponed(intent)) {
+            if (isFree(intent) && !isResting.getAsBoolean() && !isPostponed.test(intent.kind())) {
                 finish(stored);
             }
             return true;

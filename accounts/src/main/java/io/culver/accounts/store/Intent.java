@@ -5,6 +5,7 @@ import io.culver.model.LoginName;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * An operation of several writes that has begun on an account.
@@ -13,6 +14,7 @@ import java.util.UUID;
  *     one
  * @param attempt the one that has claimed it
  * @param freeFrom when another attempt may take it over
+ * @param emailBlocks those in which an arrival may have written contents
  */
 public record Intent(
         AccountId account,
@@ -20,9 +22,16 @@ public record Intent(
         List<LoginName> names,
         Instant since,
         UUID attempt,
-        Instant freeFrom) {
+        Instant freeFrom,
+        List<Long> emailBlocks) {
     public Intent {
         names = List.copyOf(names);
+        emailBlocks = List.copyOf(emailBlocks);
+    }
+
+    /** One that no attempt has claimed. */
+    public static Intent of(AccountId account, Kind kind, List<LoginName> names, Instant time) {
+        return new Intent(account, kind, names, time, new UUID(0, 0), time, List.of());
     }
 
     /** What is done. The names are a stored format. */
@@ -53,11 +62,22 @@ public record Intent(
     }
 
     public Intent claimedBy(UUID other, Instant until) {
-        return new Intent(account, kind, names, since, other, until);
+        return new Intent(account, kind, names, since, other, until, emailBlocks);
+    }
+
+    public Intent plus(long emailBlock) {
+        return new Intent(
+                account,
+                kind,
+                names,
+                since,
+                attempt,
+                freeFrom,
+                Stream.concat(emailBlocks.stream(), Stream.of(emailBlock)).toList());
     }
 
     /** What remains of this intent at its end. */
     public Intent endedAt(Instant time) {
-        return new Intent(account, Kind.NONE, List.of(), time, attempt, time);
+        return of(account, Kind.NONE, List.of(), time);
     }
 }

@@ -141,7 +141,7 @@ public final class SiteTopic implements Topic {
 
         core.copy().holdWhile(() -> !here.site().known().serves());
         // A standby gets the outcome from its primary, and sweeping continues erasures.
-        core.accounts().accounts().intents().postpone(_ -> !here.site().known().serves());
+        core.accounts().accounts().intents().restWhile(() -> !here.site().known().serves());
         core.accounts().caches().readAnewAfter(() -> !here.site().known().serves());
         core.accounts().recipients().doubtWhile(() -> !here.formers().knownDue().isEmpty());
         StoredSuspension suspension = here.suspension();

@@ -38,6 +38,11 @@ public final class AccountStatuses {
         damaged.requireHead(account).requireOpen();
     }
 
+    /** Drops what this node has read of an account. */
+    public void forget(AccountId account) {
+        owners.remove(account);
+    }
+
     /** Whether the account follows another server. */
     public boolean isFollowing(AccountId account) {
         return log.head(account).filter(Head::isFollowing).isPresent();

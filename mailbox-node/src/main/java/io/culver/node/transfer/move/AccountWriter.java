@@ -6,47 +6,36 @@ import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.StoredCredential;
 import io.culver.mailbox.codec.meta.Blob;
-import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.domain.AccountState;
-import io.culver.mailbox.domain.Answer;
-import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.ingest.ArrivingReplies;
 import io.culver.mailbox.ingest.ChunkFormat;
 import io.culver.mailbox.ingest.PendingWrites;
-import io.culver.mailbox.limits.LifeLimits;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
-import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
-import io.culver.model.OpId;
 import io.culver.node.record.AccountRecord;
 import io.culver.node.record.AccountRecords;
 import io.culver.node.record.DeclaredRows;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
  * Writes one account that comes from another store. Its login names are added last, so nobody can
  * open it before it is complete.
  *
- * <p>Until the log arrives, the account has one that only reserves email ids, by which contents can
- * be found and deleted.
+ * <p>Its intent records the email ids of its contents, as the log that names them comes later.
  */
 public final class AccountWriter implements Arrival {
 
@@ -63,14 +52,7 @@ public final class AccountWriter implements Arrival {
     /** Null before the beginning has arrived, and after the end. */
     private @Nullable AccountId account;
 
-    /** Email ids below this one are reserved. */
-    private long reserved;
-
-    /**
-     * The email ids of later lives, which are too far ahead to be reserved. If the process dies,
-     * their contents stay until the next attempt.
-     */
-    private final Roaring64NavigableMap unreserved = new Roaring64NavigableMap();
+    private final Set<Long> emailBlocks = new HashSet<>();
 
     /** Null before the first entry has arrived. */
     private @Nullable ArrivingLog log;
@@ -114,7 +96,7 @@ public final class AccountWriter implements Arrival {
     public void write(AccountPart part, Claim claim) {
         switch (part) {
             case AccountPart.Beginning it -> begin(it, claim);
-            case AccountPart.Content it -> write(it);
+            case AccountPart.Content it -> write(it, claim);
             case AccountPart.CheckpointObject it -> {
                 AccountId id = account();
                 writes.begin(() -> store.snapshots().put(id, it.id(), it.octets()));
@@ -186,18 +168,12 @@ public final class AccountWriter implements Arrival {
         }
     }
 
-    private void deleteUnreserved(AccountId id) {
-        ContentDeleter contents =
-                owners.guard().deleter(new DeleteContents(store.messages(), store.blobs()));
-        unreserved.stream()
-                .mapToObj(EmailId::new)
-                .gather(Gatherers.windowFixed(RetentionLimits.SWEPT_AT_ONCE))
-                .forEach(some -> contents.deleteAll(id, some));
-    }
-
-    private void write(AccountPart.Content content) {
+    private void write(AccountPart.Content content, Claim claim) {
         AccountId id = account();
-        reserve(content.email());
+        long block = content.email().value() / ArrivalEnds.BLOCK;
+        if (emailBlocks.add(block)) {
+            claim.note(block);
+        }
         MessageMeta meta = content.meta().decode();
         if (replies == null) {
             replies = new ArrivingReplies(store.messages(), id);
@@ -226,26 +202,12 @@ public final class AccountWriter implements Arrival {
         }
     }
 
-    private void reserve(EmailId email) {
-        if (email.value() - reserved >= LifeLimits.NUMBERS / 2) {
-            unreserved.addLong(email.value());
-            return;
-        }
-        while (log == null && email.value() >= reserved) {
-            var block = new Request.ReserveEmailIds(MailboxLimits.RESERVED_EMAIL_IDS);
-            if (owners.owner(account()).execute(new OpId(newId()), block)
-                    instanceof Answer.Reserved it) {
-                reserved = it.first().value() + it.count();
-            }
-        }
-    }
-
     private void finishWrites() {
         writes.await();
         writes.throwFailure();
     }
 
-    /** The first entries replace the log that reserves email ids. */
+    /** The first entries replace the empty log. */
     private void write(AccountPart.Entries entries) {
         AccountId id = account();
         finishWrites(); // the append makes them durable
@@ -341,9 +303,9 @@ public final class AccountWriter implements Arrival {
             // A node before 0.6, which knows no claims, may have completed another attempt.
             if (here.users().names().find(claim.intent()).isEmpty()) {
                 new ArrivalEnds(here).removeAll(claim);
-                deleteUnreserved(id);
             }
         } finally {
+            owners.statuses().forget(id); // another attempt will write another log
             leave();
         }
     }

@@ -2,17 +2,27 @@ package io.culver.node.transfer.move;
 
 import io.culver.accounts.intent.Claim;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.Intent;
+import io.culver.mailbox.contents.DeleteContents;
+import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.model.AccountId;
+import io.culver.model.EmailId;
 import io.culver.model.MailException;
 import io.culver.node.record.AccountRecords;
 import io.culver.node.record.DeclaredRows;
 import io.culver.storage.catalogue.Erasure;
 import java.util.Optional;
+import java.util.stream.Gatherers;
+import java.util.stream.LongStream;
 
 /** Completes an arrival, or deletes what is stored under its id. The caller has the claim. */
 public record ArrivalEnds(Destination here) {
+    /** The email ids of one of {@link Intent#emailBlocks}. A stored format. */
+    static final int BLOCK = 1_024;
+
     /** Takes back an interrupted arrival, unless the account has got its names. */
     public void finish(Claim claim) {
         AccountId id = claim.intent().account();
@@ -64,8 +74,28 @@ public record ArrivalEnds(Destination here) {
         if (here.store().accountLog().head(id).isPresent()) {
             here.owners().statuses().close(id);
         }
+        if (!claim.intent().emailBlocks().isEmpty()) {
+            removeWritten(claim);
+        }
         here.owners().retention().remove(id, claim::renewIfDue);
         new AccountRecords(here.store(), here.accounts()).delete(id);
         new DeclaredRows(here.accounts().registry(), here.catalogue()).erase(id, Erasure.WITH_MAIL);
+    }
+
+    /** The log may be missing or incomplete, and so cannot say which contents there are. */
+    private void removeWritten(Claim claim) {
+        AccountId id = claim.intent().account();
+        DeletionGuard guard = here.owners().guard();
+        ContentDeleter contents =
+                guard.deleter(new DeleteContents(here.store().messages(), here.store().blobs()));
+        for (long block : claim.intent().emailBlocks()) {
+            LongStream.range(Math.max(1, block * BLOCK), (block + 1) * BLOCK)
+                    .mapToObj(EmailId::new)
+                    .gather(Gatherers.windowFixed(RetentionLimits.SWEPT_AT_ONCE))
+                    .forEach(some -> contents.deleteAll(id, some));
+            claim.renewIfDue();
+        }
+        contents.forget(id);
+        guard.deleteLog(here.store().accountLog(), id);
     }
 }
