@@ -59,7 +59,7 @@ public final class WritePermit {
 
     /** Does work with this permit in place of the current one. */
     public <T> T get(Supplier<T> work) {
-        return ScopedValue.where(CURRENT, this).call(work::get);
+        return equals(current()) ? work.get() : ScopedValue.where(CURRENT, this).call(work::get);
     }
 
     /** As {@link #get}. */

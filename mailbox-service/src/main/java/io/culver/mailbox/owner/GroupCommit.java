@@ -10,6 +10,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.proto.log.LogFacts;
+import io.culver.storage.WritePermit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,10 +145,12 @@ final class GroupCommit {
                         plain.hash(),
                         after.flatMap(it -> it.encode(account)));
         environment.metrics().grouped(commit.entries().size());
+        WritePermit permit = PendingRequest.permitOf(requests);
         AppendOutcome outcome =
                 environment
                         .metrics()
-                        .timeCommit(requests, () -> send(decided, commit, outline.isPresent()));
+                        .timeCommit(
+                                requests, () -> send(decided, commit, permit, outline.isPresent()));
         return switch (outcome) {
             case AppendOutcome.Appended _ -> {
                 after.ifPresentOrElse(
@@ -165,12 +168,13 @@ final class GroupCommit {
         };
     }
 
-    private AppendOutcome send(DecidedGroup decided, Commit commit, boolean isOutline) {
+    private AppendOutcome send(
+            DecidedGroup decided, Commit commit, WritePermit permit, boolean isOutline) {
         LoadedAccount base = decided.base();
         LogReceiver.Ended ended = environment.receiver().beforeCommit(account, decided.steps());
         boolean isAppended = false;
         try {
-            AppendOutcome outcome = committer.append(base.head(), commit);
+            AppendOutcome outcome = permit.get(() -> committer.append(base.head(), commit));
             isAppended = outcome instanceof AppendOutcome.Appended;
             return outcome;
         } finally {

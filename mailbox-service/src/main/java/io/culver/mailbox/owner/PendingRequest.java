@@ -12,6 +12,7 @@ import io.culver.proto.log.LogFacts;
 import io.culver.storage.WritePermit;
 import io.opentelemetry.context.Context;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
@@ -36,6 +37,9 @@ final class PendingRequest {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicReference<Supplier<Answer>> outcome = new AtomicReference<>(WAITING);
 
+    /** Whether its last decision was allowed. Only the committing thread uses this. */
+    private boolean wasPermitted;
+
     PendingRequest(Attempt attempt, Instant since, Actor actor, Request request) {
         this.attempt = attempt;
         this.since = since;
@@ -52,9 +56,28 @@ final class PendingRequest {
 
     /** See {@link CallClaim} and {@link WritePermit}. */
     void requireClaim() {
+        wasPermitted = false;
         permit.require();
+        wasPermitted = true;
         if (hasLostClaim.getAsBoolean()) {
             throw new MailException(MailError.UNAVAILABLE, "Another node continues the task");
+        }
+    }
+
+    /** For a commit. If one of its requests has just been given up, all fail, and are retried. */
+    static WritePermit permitOf(List<PendingRequest> requests) {
+        for (PendingRequest request : requests) {
+            if (!request.permit.equals(WritePermit.NONE)) {
+                return new WritePermit(
+                        () -> requests.forEach(PendingRequest::requireStillPermitted), () -> {});
+            }
+        }
+        return WritePermit.NONE;
+    }
+
+    private void requireStillPermitted() {
+        if (wasPermitted) {
+            permit.require();
         }
     }
 
