@@ -1,9 +1,11 @@
 package io.culver.node.transfer;
 
 import io.culver.mailbox.owner.CallClaim;
+import io.culver.model.MailException;
 import io.culver.node.api.Call;
 import io.culver.node.api.Continuation;
 import io.culver.proto.trust.OriginHeader;
+import io.culver.storage.WritePermit;
 import io.culver.transfer.grpc.RemoteService;
 import io.culver.transfer.grpc.ServiceConnection;
 import io.grpc.CallOptions;
@@ -20,13 +22,22 @@ import io.grpc.MethodDescriptor;
  * their changes refused, so that messages which it had read before a long pause are not stored a
  * second time.
  */
-record OwnService(Continuation task) implements ClientInterceptor {
+record OwnService(Continuation task, WritePermit permit) implements ClientInterceptor {
     static ServiceConnection of(Call<TransferTopic> on) {
         return new RemoteService(
                 ClientInterceptors.intercept(
                         on.topic().process().own().get(),
-                        new OwnService(on.task()),
+                        new OwnService(on.task(), WritePermit.current()),
                         OriginHeader.of(on.origin())));
+    }
+
+    private boolean isGivenUp() {
+        try {
+            permit.require();
+            return task.hasLostClaim();
+        } catch (MailException _) {
+            return true;
+        }
     }
 
     @Override
@@ -37,7 +48,7 @@ record OwnService(Continuation task) implements ClientInterceptor {
             @Override
             public void start(ClientCall.Listener<R> listener, Metadata headers) {
                 if (OriginHeader.belongsTo(method)) {
-                    CallClaim.put(task::hasLostClaim, headers);
+                    CallClaim.put(OwnService.this::isGivenUp, headers);
                 }
                 super.start(listener, headers);
             }
