@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** {@link FakeObjects} as a bucket, without a network. */
-record FakeBucket(String name, FakeObjects objects) implements Bucket {
+public record FakeBucket(String name, FakeObjects objects) implements Bucket {
     private interface Request<T> {
         T send() throws FakeObjects.Refusal;
     }

@@ -3,12 +3,21 @@ package io.culver.node.site;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.CredentialStore;
+import io.culver.accounts.store.GrantRecords;
+import io.culver.accounts.store.LoginHistories;
 import io.culver.accounts.store.Registry;
+import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.ExpiryRows;
+import io.culver.mailbox.store.IndexManifests;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.MessageStore;
+import io.culver.mailbox.store.ParcelRows;
+import io.culver.mailbox.store.RetentionSettings;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.UidlPages;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
@@ -74,6 +83,34 @@ public interface Hook {
                         accounts.grants(),
                         accounts.sharing(),
                         before(Registry.class, accounts.registry(), hook)),
+                it.backup(),
+                it.lostChanges(),
+                it.layout(),
+                it.onClose());
+    }
+
+    /** As {@link #before(Store, Supplier)}, with the ports that the standby's tests leave alone. */
+    static Store beforeAll(Store plain, Supplier<Hook> hook) {
+        Store it = before(plain, hook);
+        AccountStore accounts = it.accounts();
+        return new Store(
+                it.accountLog(),
+                it.snapshots(),
+                it.messages(),
+                before(BlobStore.class, it.blobs(), hook),
+                before(IndexManifests.class, it.indexManifests(), hook),
+                before(ParcelRows.class, it.parcels(), hook),
+                before(RetentionSettings.class, it.retentions(), hook),
+                before(UidlPages.class, it.uidls(), hook),
+                before(ExpiryRows.class, it.expiries(), hook),
+                it.positions(),
+                new AccountStore(
+                        accounts.directory(),
+                        accounts.credentials(),
+                        before(LoginHistories.class, accounts.logins(), hook),
+                        before(GrantRecords.class, accounts.grants(), hook),
+                        before(SharingRecords.class, accounts.sharing(), hook),
+                        accounts.registry()),
                 it.backup(),
                 it.lostChanges(),
                 it.layout(),

@@ -45,7 +45,8 @@ public final class CassandraStore {
         return new CassandraLoadedRows(client, names::claimAll, names::record);
     }
 
-    private static Store storeOn(CqlClient client, boolean joinsSmallMessages) {
+    /** The store on a keyspace that was opened before. */
+    public static Store storeOn(CqlClient client, boolean joinsSmallMessages) {
         var metas = new MessageMetaTable(client);
         Predicate<DataSize> isBesideMeta =
                 size -> joinsSmallMessages && size.octets() <= SMALL_OCTETS;

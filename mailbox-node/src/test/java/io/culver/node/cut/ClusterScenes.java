@@ -1,0 +1,181 @@
+package io.culver.node.cut;
+
+import static io.culver.node.cut.Scene.Trait.BUCKET;
+import static io.culver.node.cut.Scene.Trait.EACH_TIME;
+import static io.culver.node.cut.Scene.Trait.MANY;
+import static io.culver.node.cut.Scene.Trait.NO_STATUS;
+import static io.culver.node.cut.Scene.Trait.UNSEEN;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.culver.model.MailException;
+import io.culver.node.upkeep.VerifyAccounts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The scenes of receivers, tasks, legal holds, buckets and sites. */
+final class ClusterScenes {
+    private static final String RECEIVER = "receiver add {name:'panel', domain:'a.example'}";
+    private static final String HOLD = "hold add {matter:'order', accounts:[$ada]}";
+    private static final String RELEASE = "hold release {matter:'order'}";
+    private static final String APPROVE = "token: hold approve {matter:'order', request:$request}";
+    private static final String FOLLOW = "site follow {address:'other:1', invitation:$file}";
+    private static final String FORCE = "site promote {force:true}";
+
+    /** Sites change in steps, which {@code site status} shows. RoleSimulationTest judges those. */
+    private static final String STEPS = "row site|row journal-loss|culver/rescue";
+
+    /** A repetition resumes the work or asks anew, and the record says so. */
+    private static final String EVIDENCE = "row file/.* after PT5M|^action |row matter-requests";
+
+    private ClusterScenes() {}
+
+    static List<Scene> receivers() {
+        return List.of(
+                Scene.of(RECEIVER),
+                // The list shows it as "removing".
+                Scene.of("receiver remove {name:'panel', domain:'a.example'}")
+                        .after(RECEIVER)
+                        .then(RECEIVER)
+                        .gradually("receiver list"),
+                Scene.of("receiver renew {name:'hook'}")
+                        .after("receiver add {name:'hook', address:'http://127.0.0.1:9/'}")
+                        .with(EACH_TIME, UNSEEN),
+                Scene.of("account rename {account:$ada, newName:$king, keep:true}")
+                        .after("receiver add {name:'panel', kinds:['account']}"),
+                // A start that was given up shows as a failed task.
+                new Scene("start of a task", ClusterScenes::startTask).gradually("row task"),
+                Scene.of("task cancel {task:1}").after(ClusterScenes::startTask),
+                Scene.of("cluster adopt")
+                        .after((world, _) ->
+                                world.livingNodes().forEach(it -> it.core.copy().mark()))
+                        .with(MANY));
+    }
+
+    static List<Scene> holds() {
+        return List.of(
+                // Actions and requests record each step. Only the hold itself keeps mail.
+                Scene.of(HOLD).gradually("^action |row matter|row hold-"),
+                Scene.of(APPROVE).after(requested(RELEASE)).gradually("^action "),
+                Scene.of("hold withdraw {matter:'order', request:$request}")
+                        .after(requested(RELEASE))
+                        // The record must not call a request withdrawn that can still be used.
+                        .leaving("^action .*withdrawn"),
+                Scene.of(RELEASE)
+                        .after(requested(RELEASE))
+                        .after(APPROVE)
+                        // Placing the hold again ends an approval that was not used up.
+                        .leaving("row matter-requests|^action .*resumed")
+                        .gradually("^action "),
+                Scene.of("hold search {matter:'order'}")
+                        .after(requested("hold search {matter:'order'}"))
+                        .after(APPROVE)
+                        .with(NO_STATUS)
+                        .leaving(EVIDENCE),
+                Scene.of("hold export {matter:'order'}")
+                        .after(requested("hold export {matter:'order'}"))
+                        .after(APPROVE)
+                        .with(NO_STATUS)
+                        .leaving(EVIDENCE),
+                // A failure to record the deletion would reveal the hold.
+                Scene.of("account delete {account:$bob, now:true}")
+                        .after("hold add {matter:'order', accounts:[$bob]}")
+                        .leaving("^action .*account_deleted"));
+    }
+
+    static List<Scene> buckets() {
+        return List.of(
+                Scene.of("objects move").after(ClusterScenes::age).with(BUCKET, UNSEEN),
+                Scene.of("objects return")
+                        .after(ClusterScenes::age)
+                        .after("objects move")
+                        .after(ClusterScenes::age)
+                        .after("objects move")
+                        .with(BUCKET, UNSEEN),
+                Scene.of("objects adopt").with(BUCKET, UNSEEN));
+    }
+
+    static List<Scene> sites() {
+        return List.of(
+                Scene.of("site add {name:'other'}").gradually(STEPS),
+                Scene.of("site remove {name:'other'}").after(ClusterScenes::lead),
+                Scene.of("site demote").after(ClusterScenes::lead).gradually(STEPS),
+                Scene.of("site demote {cancel:true}")
+                        .after(ClusterScenes::lead)
+                        .after("site demote"),
+                Scene.of("site erase {account:$ada}").after("account delete {account:$ada}"),
+                Scene.of(FOLLOW).after(ClusterScenes::handOver).gradually(STEPS),
+                Scene.of("site pause").after(ClusterScenes::follow),
+                Scene.of("site resume").after(ClusterScenes::follow).after("site pause"),
+                Scene.of("site promote")
+                        .after(ClusterScenes::follow)
+                        .after("elsewhere: site demote")
+                        .gradually(STEPS),
+                // The row of former primaries is written when it is first needed.
+                Scene.of(FORCE)
+                        .after(ClusterScenes::follow)
+                        .after("site pause")
+                        .gradually(STEPS)
+                        .leaving("former-primaries"),
+                Scene.of("site confirm").after(ClusterScenes::follow).after("site pause", FORCE),
+                Scene.of("site give-up {all:true}")
+                        .after(ClusterScenes::follow)
+                        .after("site pause", FORCE),
+                Scene.of("site rescue")
+                        .after(ClusterScenes::follow)
+                        .after("site pause")
+                        .after((world, _) -> world.append(world.otherSite(), "INBOX", 30))
+                        .after(FORCE)
+                        .with(MANY, NO_STATUS)
+                        .gradually(STEPS)
+                        .with(Scene.Trait.REPORTS),
+                Scene.of("site reinit {account:$ada, discard:true}").after(ClusterScenes::follow),
+                Scene.of("site restore {at:$earlier}")
+                        .after(MailScenes.DELETE)
+                        .after(ClusterScenes::follow)
+                        .after("site pause", FORCE)
+                        .with(MANY, NO_STATUS)
+                        .with(Scene.Trait.REPORTS));
+    }
+
+    private static void startTask(World world, CutNode node) {
+        var _ =
+                world.client(node, "operator")
+                        .start(new VerifyAccounts(Optional.of(World.ADA), false, false));
+    }
+
+    /** Leaves the request for a second officer. */
+    private static Step requested(String line) {
+        return (world, node) -> {
+            world.run(HOLD, "administrator add {name:'officer', rights:['holds']}");
+            var refusal = assertThrows(MailException.class, () -> world.run(node, line));
+            world.values.put("request", String.valueOf(refusal.getMessage()).split(" ", 3)[1]);
+        };
+    }
+
+    private static void age(World world, CutNode node) {
+        world.clock.advance(Duration.ofDays(400));
+        node.pass("buckets"::equals);
+    }
+
+    /** The two nodes get a standby. */
+    private static void lead(World world, CutNode node) {
+        world.run(node, "site add {name:'other'}");
+        world.upload(world.otherSite(), "invitation", world.value("invitation"));
+        world.run("elsewhere: " + FOLLOW);
+        world.ship();
+    }
+
+    /** The standby takes over, and invites them. */
+    private static void handOver(World world, CutNode node) {
+        lead(world, node);
+        world.run("site demote", "elsewhere: site promote", "elsewhere: site add {name:'other'}");
+        world.upload(node, "invitation", world.value("invitation"));
+    }
+
+    private static void follow(World world, CutNode node) {
+        handOver(world, node);
+        world.run(FOLLOW);
+        world.ship();
+    }
+}

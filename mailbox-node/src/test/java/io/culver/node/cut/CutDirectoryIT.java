@@ -1,0 +1,138 @@
+package io.culver.node.cut;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverTimeoutException;
+import com.datastax.oss.driver.api.core.RequestThrottlingException;
+import com.datastax.oss.driver.api.core.cql.BatchStatement;
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.Statement;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.node.site.Hook;
+import io.culver.storage.cassandra.CassandraConfig;
+import io.culver.storage.cassandra.CqlClient;
+import io.culver.storage.cassandra.SharedCassandra;
+import io.culver.testkit.proof.Proof;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The scenes of the directory on Cassandra, where one call of a port is several statements. A
+ * paused node's statement has passed its permit here, so it arrives however late.
+ */
+class CutDirectoryIT {
+    private static final Pattern TABLE = Pattern.compile("(?:FROM|INTO|UPDATE)\\s+(\\w+)");
+
+    /** The tables that are not keyed by random ids. */
+    private static final List<String> NAMED =
+            List.of("login", "account_name", "deleted_account", "registry", "shared_with");
+
+    private static CqlSession session;
+    private static Stores.Opened opened;
+    private static volatile Knife knife = new Knife();
+
+    @TempDir Path folder;
+
+    @BeforeAll
+    static void connect() {
+        CassandraConfig config = SharedCassandra.config("cut_directory");
+        SharedCassandra.open(config).close();
+        session = SharedCassandra.connect(config);
+        opened =
+                new Stores.Opened(
+                        storeOn(session),
+                        storeOn(
+                                Hook.before(
+                                        CqlSession.class, session, () -> CutDirectoryIT::send)));
+    }
+
+    private static Store storeOn(CqlSession connection) {
+        return CassandraStore.storeOn(new CqlClient(connection, Duration.ofSeconds(30)), true);
+    }
+
+    @AfterAll
+    static void close() {
+        session.close();
+    }
+
+    private static Optional<Object> send(
+            String method, List<Object> arguments, Supplier<Optional<Object>> call) {
+        if (!method.endsWith("executeAsync")) {
+            return call.get();
+        }
+        String name = nameOf((Statement<?>) arguments.getFirst());
+        Optional<Fault> met = knife.meet(name, !name.startsWith("SELECT"));
+        if (met.isEmpty()) {
+            return call.get();
+        }
+        if (met.get() != Fault.UNKNOWN) {
+            return Optional.of(
+                    CompletableFuture.failedFuture(new RequestThrottlingException("refused")));
+        }
+        var _ = ((CompletionStage<?>) call.get().orElseThrow()).toCompletableFuture().join();
+        return Optional.of(CompletableFuture.failedFuture(new DriverTimeoutException("unknown")));
+    }
+
+    private static String nameOf(Statement<?> statement) {
+        if (statement instanceof BatchStatement batch) {
+            return nameOf(batch.iterator().next());
+        }
+        String query =
+                statement instanceof BoundStatement it
+                        ? it.getPreparedStatement().getQuery()
+                        : "SELECT";
+        return query.substring(0, 6)
+                + " "
+                + TABLE.matcher(query).results().map(it -> it.group(1)).findFirst().orElse("");
+    }
+
+    private static Stores.Opened emptied(Knife next) {
+        for (String table : NAMED) {
+            String key =
+                    session.execute("SELECT * FROM %s LIMIT 1".formatted(table))
+                            .getColumnDefinitions()
+                            .get(0)
+                            .getName()
+                            .asCql(true);
+            for (Row row : session.execute("SELECT DISTINCT %s FROM %s".formatted(key, table))) {
+                session.execute(
+                        "DELETE FROM %s WHERE %s = ?".formatted(table, key),
+                        Objects.requireNonNull(row.getObject(0)));
+            }
+        }
+        knife = next;
+        return opened;
+    }
+
+    @Proof
+    @TestFactory
+    Stream<DynamicTest> eachIsCutAtEachStatement() {
+        List<Scene> scenes = AccountScenes.directory();
+        // Nothing can recall a conditional write that was sent, if its condition holds again.
+        scenes.forEach(Scene::then);
+        return CutOperationsTest.tests(scenes, CutDirectoryIT::emptied, folder);
+    }
+
+    /** The deletion was sent in time, and arrives when another node has restored the account. */
+    @ParameterizedTest
+    @ValueSource(strings = {"DELETE message_meta", "DELETE blob_chunk", "DELETE account_object"})
+    void aLateDeletionSparesWhatALaterAttemptHasWritten(String statement) {
+        IntentScenes.unpackPastAPausedAttempt(CutDirectoryIT::emptied, folder, statement);
+    }
+}

@@ -1,0 +1,256 @@
+package io.culver.node.cut;
+
+import io.culver.accounts.access.ExtraCredential;
+import io.culver.accounts.password.Passwords;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Annotations;
+import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.RetentionSetting;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.model.MailException;
+import io.culver.model.Secret;
+import io.culver.node.NodeCatalogue;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The rows, mail, rights and sessions of a {@link World}, thing by thing, without random values and
+ * times.
+ */
+final class Picture {
+    /** The kinds of sections that are not compared. */
+    private static final Pattern LEFT_OUT =
+            Pattern.compile(
+                    String.join(
+                            "|",
+                            // They record attempts, too. The manual says that a line can be lost.
+                            "domain-audit.*|journal-access.*|figure.*|site-passes|site-key.*|task-node",
+                            // Indexes and counters whose readers check the row that decides. The
+                            // lists below are read through them.
+                            "domain-names.*|domain-index|domain-quotas|domain-changes|groups.*|addresses-of.*|names.*|domains",
+                            "people.*|administrator-account|administrators-of.*|receiver-domains.*|receivers-of.*|domain DOMAIN"));
+
+    private static final List<String> LISTS =
+            List.of(
+                    "domain list",
+                    "account list {domain:'a.example'}",
+                    "group list",
+                    "group list {group:'team@a.example'}",
+                    "group address list {group:'team@a.example'}",
+                    "administrator list",
+                    "support list {domain:'a.example'}",
+                    "receiver list",
+                    "account find {text:'king'}",
+                    "sieve get-global {place:'before'}",
+                    "console: caller show",
+                    "token: caller show",
+                    "account uidls {account:$ada}");
+    private static final Pattern VARYING =
+            Pattern.compile(
+                    "\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z|\"(crc32c|size|seconds)\":\"?\\w+\"?,?|[0-9a-f-]{36,}|[\\w+/=-]{40,}|[0-9a-f][0-9a-f-]{11,}");
+
+    private final World world;
+    private final AccountStore store;
+    private final Map<String, String> things = new TreeMap<>();
+
+    private Picture(World world) {
+        this.world = world;
+        store = world.store.accounts();
+    }
+
+    static Map<String, String> of(World world) {
+        var it = new Picture(world);
+        it.addAccounts();
+        it.store
+                .registry()
+                .forEach(DirectorySlice.ALL.getFirst(), DirectorySlice.ALL.getLast(), it::add);
+        world.sessions.forEach(
+                (name, token) -> it.put("session by " + name, world.isRenewed(token)));
+        LISTS.forEach(line -> it.read(line, () -> world.run(world.second, line)));
+        return it.things;
+    }
+
+    /** Things whose names differ only in random values are one, with all their contents. */
+    private void put(String thing, Object content) {
+        things.merge(
+                plain(thing),
+                plain(content.toString()),
+                (a, b) -> sorted((a + "\n" + b).lines(), "\n"));
+    }
+
+    private void read(String thing, Supplier<Object> content) {
+        try {
+            put(thing, content.get());
+        } catch (MailException refusal) {
+            put(thing, refusal.error());
+        }
+    }
+
+    private String plain(String text) {
+        return VARYING.matcher(
+                        text.replace(world.ada.toString(), "ADA")
+                                .replace(world.bob.toString(), "BOB"))
+                .replaceAll("*");
+    }
+
+    private static String sorted(Stream<?> values, String between) {
+        return values.map(Object::toString).sorted().collect(Collectors.joining(between));
+    }
+
+    private void add(Registry.Row row) {
+        String form = NodeCatalogue.ALL.require(row.section()).form();
+        String value = new String(row.value().toArray(), StandardCharsets.UTF_8);
+        if (form.startsWith("matter-actions")) {
+            // An action is written before its change, so it can be there twice.
+            things.put(plain("action " + value), "");
+        } else if (form.startsWith("journal-pages")) {
+            // Events come at least once.
+            World.parse(value).path("entries").forEach(it -> things.put(plain("event " + it), ""));
+        } else if (!LEFT_OUT.matcher(form).matches()) {
+            put(
+                    "row "
+                            + (form.matches(".*(XYZ|SLICE|HASH|PART|RECEIVER).*")
+                                    ? form
+                                    : row.section())
+                            + " "
+                            + row.name(),
+                    value.startsWith("{") ? value : "");
+        }
+    }
+
+    private void addAccounts() {
+        Map<AccountId, String> labels = new HashMap<>(Map.of(world.ada, "ADA", world.bob, "BOB"));
+        store.directory()
+                .forEach(it ->
+                        add(labels.computeIfAbsent(it.account(), _ -> it.login().value()), it));
+        store.directory()
+                .forEachDeletion(it ->
+                        put(
+                                it.entry().account() + " deleted",
+                                world.accounts().deletion().isRestorable(it)));
+        labels.forEach(this::add);
+    }
+
+    private void add(String label, DirectoryEntry entry) {
+        Passwords passwords = world.second.core.accounts().passwords();
+        put(
+                label + " names",
+                entry.login()
+                        + " "
+                        + sorted(entry.aliases().stream(), " ")
+                        + " "
+                        + entry.isDisabled());
+        put(
+                label + " password",
+                World.PASSWORDS.stream()
+                        .filter(it -> passwords.verify(entry, Secret.of(it), 0).isPresent())
+                        .toList());
+        List<String> differences = new ArrayList<>();
+        // Through each node, as one may have kept an outdated state.
+        for (CutNode node : world.livingNodes()) {
+            try {
+                var _ = node.core.mail().owners().owner(entry.account()).current();
+            } catch (MailException failure) {
+                differences.add(failure.toString());
+            }
+        }
+        World.parse(
+                        world.run(
+                                world.second,
+                                "account verify {account:'%s', content:true}"
+                                        .formatted(entry.login())))
+                .path("examples")
+                .forEach(it -> differences.add(it.toString()));
+        put(label + " differences", differences);
+    }
+
+    private void add(AccountId account, String label) {
+        world.second
+                .core
+                .accounts()
+                .credentials()
+                .list(account)
+                .forEach(it -> put(label + " credential " + describe(it), ""));
+        put(label + " groups", sorted(world.accounts().groups().recorded(account).stream(), " "));
+        put(
+                label + " retention",
+                world.store.retentions().find(account).map(RetentionSetting::period));
+        put(label + " expiry", world.store.expiries().find(account).setting());
+        Optional<Head> head = world.store.accountLog().head(account);
+        put(label + " log", head.map(Head::status));
+        if (head.isPresent()) {
+            add(
+                    account,
+                    label,
+                    world.second.core.mail().owners().wholeState(account).readAny().state());
+        } else {
+            put(
+                    label + " remains",
+                    world.store.snapshots().list(account).size()
+                            + world.store.uidls().list(account, 0).size()
+                            + world.store
+                                    .messages()
+                                    .get(
+                                            account,
+                                            LongStream.range(1, 20).mapToObj(EmailId::new).toList())
+                                    .found()
+                                    .size());
+        }
+    }
+
+    private static String describe(ExtraCredential credential) {
+        return switch (credential) {
+            case ExtraCredential.App it -> it.description().terms().name();
+            case ExtraCredential.SecondFactor it ->
+                    "factor " + it.seed().size() + " " + it.recoveryCodes().size();
+            case ExtraCredential.ScramKeys _, ExtraCredential.ActsForOthers _ -> credential.id();
+        };
+    }
+
+    private void add(AccountId account, String label, AccountState state) {
+        put(
+                label + " settings",
+                new TreeMap<>(state.quotaSettings()) + " " + state.lives().later().size());
+        state.subscriptions().forEach(it -> put(label + " subscription " + it, ""));
+        add(label, state.annotations());
+        for (MailboxState it : state.mailboxes()) {
+            String mailbox = label + " mailbox " + it.name();
+            put(mailbox, it.use() + " " + sorted(it.acl().entries().stream(), " "));
+            add(mailbox, it.annotations());
+            it.messages().segments().stream()
+                    .flatMap(rows -> IntStream.range(0, rows.count()).mapToObj(rows::row))
+                    .forEach(row -> put(mailbox + " message " + row.size(), row.flags()));
+        }
+        // A record without rights shows nothing.
+        AclIdentifiers.shares(state)
+                .users()
+                .forEach(it -> put(label + " found by " + it, store.sharing().find(it, account)));
+    }
+
+    private void add(String holder, Annotations annotations) {
+        annotations
+                .values()
+                .forEach((name, value) ->
+                        put(
+                                holder + " annotation " + name,
+                                new String(value.toArray(), StandardCharsets.UTF_8)));
+    }
+}

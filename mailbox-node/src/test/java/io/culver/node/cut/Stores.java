@@ -1,0 +1,23 @@
+package io.culver.node.cut;
+
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.node.site.Hook;
+
+/** Gives each run an empty store. */
+interface Stores {
+    /**
+     * One store.
+     *
+     * @param cut as the node with the fault reaches it
+     */
+    record Opened(Store plain, Store cut) {}
+
+    Stores MEMORY =
+            knife -> {
+                Store plain = MemoryStore.open();
+                return new Opened(plain, Hook.beforeAll(plain, () -> knife));
+            };
+
+    Opened open(Knife knife);
+}
