@@ -65,7 +65,9 @@ public sealed class MailException extends RuntimeException permits LimitExceptio
     /** This failure, as that of a request which has already written something. */
     public MailException afterWrite() {
         return error == MailError.UNAVAILABLE
-                ? new MailException(MailError.OUTCOME_UNKNOWN, String.valueOf(getMessage()))
+                ? new MailException(
+                        MailError.OUTCOME_UNKNOWN,
+                        getMessage() + "; the change may or may not have been made")
                 : this;
     }
 
