@@ -88,6 +88,11 @@ class UnfinishedOperationsTest extends WorldFixture {
                         assertThrows(MailException.class, () -> unfinished("$ada")).getMessage());
         assertTrue(refusal.contains("unfinished: arrival"), refusal);
 
+        assertEquals(
+                MailError.CANNOT,
+                assertThrows(MailException.class, () -> world.run("account unpack {file:$file}"))
+                        .error());
+
         world.peers = List.of();
         world.pass(Duration.ofMinutes(1));
 
