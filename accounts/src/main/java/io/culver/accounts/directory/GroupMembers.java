@@ -51,7 +51,7 @@ record GroupMembers(AccountDirectory directory, Groups groups, NameForms forms) 
                 && groups.of(user).contains(group)) {
             throw new MailException(
                     MailError.LIMIT,
-                    "A user of the group is being renamed; if that lasts, add them to the group again");
+                    "A user of the group is being renamed; if that lasts, run 'culver account verify --all'");
         }
         return entry;
     }
