@@ -108,6 +108,11 @@ final class Cluster implements AutoCloseable {
         return start("frontend-imap", mailboxNodes.getFirst(), imapPort, managementPort);
     }
 
+    /** Starts the HTTP front end, whose port {@link #configure} has set. */
+    CulverProcess startHttp() throws IOException, InterruptedException {
+        return start("frontend-http", mailboxNodes.getFirst(), 0, 0);
+    }
+
     private String target(int mailboxPort) {
         List<Integer> ports = mailboxNodes.isEmpty() ? List.of(mailboxPort) : mailboxNodes;
         return ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
