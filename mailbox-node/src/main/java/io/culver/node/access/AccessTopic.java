@@ -82,13 +82,7 @@ public record AccessTopic(
         RandomGenerator random = core.node().random();
         var administrators =
                 new Administrators(store.registry(), core.node().peers(), clock, random);
-        var logins =
-                new ConsoleLogins(
-                        store.registry(),
-                        store.grants(),
-                        core.accounts().presentCredentials(),
-                        clock,
-                        random);
+        ConsoleLogins logins = loginsOf(core.accounts(), clock, random);
         var links = new LoginLinks(store.registry(), clock, random);
         var demands = new LoginDemands(store.registry(), clock);
         var callers =
@@ -179,6 +173,13 @@ public record AccessTopic(
     /** Whether there is a single sign-on of which a new authentication can be demanded. */
     public boolean authenticatesAnew() {
         return codeFlow.filter(CodeFlow::authenticatesAnew).isPresent();
+    }
+
+    private static ConsoleLogins loginsOf(
+            AccountService accounts, Clock clock, RandomGenerator random) {
+        AccountStore store = accounts.store();
+        return new ConsoleLogins(
+                store.registry(), store.grants(), accounts.presentCredentials(), clock, random);
     }
 
     public OwnPassword ownPassword() {
