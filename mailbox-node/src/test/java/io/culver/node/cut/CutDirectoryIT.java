@@ -14,6 +14,7 @@ import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.SharedCassandra;
 import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofSize;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -126,7 +127,8 @@ class CutDirectoryIT {
         List<Scene> scenes = AccountScenes.directory();
         // Nothing can recall a conditional write that was sent, if its condition holds again.
         scenes.forEach(Scene::then);
-        return CutOperationsTest.tests(scenes, CutDirectoryIT::emptied, folder);
+        return CutOperationsTest.tests(
+                scenes, CutDirectoryIT::emptied, folder, !ProofSize.isFull());
     }
 
     /** The deletion was sent in time, and arrives when another node has restored the account. */

@@ -307,6 +307,8 @@ final class CutNode implements AutoCloseable {
     public void close() {
         node.stop();
         closers.forEach(Runnable::run);
+        core.mail().owners().evictAll(); // saves their checkpoints
+
         node.close();
     }
 }

@@ -78,24 +78,28 @@ class CutOperationsTest {
     @Proof
     @TestFactory
     Stream<DynamicTest> eachIsCutAtEachWrite() {
-        return tests(all(), Stores.MEMORY, folder);
+        return tests(all(), Stores.MEMORY, folder, false);
     }
 
-    static Stream<DynamicTest> tests(List<Scene> scenes, Stores stores, Path folder) {
+    static Stream<DynamicTest> tests(
+            List<Scene> scenes, Stores stores, Path folder, boolean takesTurns) {
         Predicate<String> isChosen =
                 Pattern.compile(System.getProperty("scenes", "")).asPredicate();
         return scenes.stream()
                 .filter(it -> isChosen.test(it.name))
                 .map(it ->
                         DynamicTest.dynamicTest(
-                                it.name, () -> check(it, new Cuts(it, stores, folder))));
+                                it.name,
+                                () -> check(it, new Cuts(it, stores, folder), takesTurns)));
     }
 
-    private static void check(Scene scene, Cuts cuts) {
+    private static void check(Scene scene, Cuts cuts, boolean takesTurns) {
         Predicate<String> isChosen =
                 Pattern.compile(System.getProperty("faults", "")).asPredicate();
         List<String> violations =
-                cuts.run(Stream.of(Fault.values()).filter(it -> isChosen.test(it.name())).toList());
+                cuts.run(
+                        Stream.of(Fault.values()).filter(it -> isChosen.test(it.name())).toList(),
+                        takesTurns);
         System.out.println(cuts.count() + " cuts: " + scene.name);
         assertTrue(violations.isEmpty(), () -> String.join("\n", violations));
     }

@@ -56,6 +56,11 @@ final class Cuts {
 
     /** Returns the violations. */
     List<String> run(List<Fault> faults) {
+        return run(faults, false);
+    }
+
+    /** With {@code takesTurns}, each write meets only one of the faults. */
+    List<String> run(List<Fault> faults, boolean takesTurns) {
         assertEquals(
                 has(Scene.Trait.UNSEEN),
                 expected(0, false).equals(expected(1, false)),
@@ -64,7 +69,10 @@ final class Cuts {
             if (fault == Fault.OVERTAKEN && has(Scene.Trait.ALONE)) {
                 continue;
             }
-            for (int write = 1; cut(write, fault, true); write++) {
+            int step = takesTurns ? faults.size() : 1;
+            for (int write = 1 + faults.indexOf(fault) % step;
+                    cut(write, fault, true);
+                    write += step) {
                 if (fault != Fault.OVERTAKEN) {
                     var _ = cut(write, fault, false);
                 }
