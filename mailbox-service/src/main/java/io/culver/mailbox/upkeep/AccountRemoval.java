@@ -8,6 +8,7 @@ import io.culver.mailbox.store.ExpiryRows;
 import io.culver.mailbox.store.RetentionSettings;
 import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.mailbox.store.UidlPages;
+import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -78,7 +79,9 @@ public final class AccountRemoval {
 
     /** Has rounds continue the removals that were interrupted. */
     public void finishInterrupted() {
-        accounts.finishRemovalsBy(new AccountDeletion.Removal(this::isDue, this::removeClaimed));
+        BiConsumer<Deletion, Runnable> work =
+                (found, renewal) -> removeClaimed(found, both(Step::giveWay, renewal));
+        accounts.finishRemovalsBy(new AccountDeletion.Removal(this::isDue, work));
     }
 
     /** As {@link #remove}, within an {@link AccountDeletion.Removal}. */
