@@ -140,17 +140,18 @@ public final class AccountDeletion {
                 List.of(found.login()),
                 _ -> {
                     DirectoryEntry entry = toDelete(login);
-                    Instant time =
-                            kind == Intent.Kind.DELETE
-                                    ? clock.instant()
-                                    : mail.removedSoon(account);
+
                     deletedNames.add(AccountNames.requireOf(account, entry));
-                    if (!directory.delete(login, time)) {
+                    if (!directory.delete(login, timeOf(kind, account))) {
                         throw AccountNames.unknown();
                     }
                     close(account);
                     erasure.accept(entry);
                 });
+    }
+
+    private Instant timeOf(Intent.Kind kind, AccountId account) {
+        return kind == Intent.Kind.DELETE ? clock.instant() : mail.removedSoon(account);
     }
 
     private DirectoryEntry toDelete(LoginName login) {
@@ -180,13 +181,19 @@ public final class AccountDeletion {
         if (deletion.isEmpty()) {
             return;
         }
-        if (names.find(intent).or(() -> named(deletion.get())).isPresent()) {
-            directory.forgetDeletion(account); // Cassandra gets the record first
-            return;
+        // Cassandra gets the record first. The removal of the name may still be on its way, so it
+        // is completed: without the record, it would leave an account that nobody finds.
+        names.find(intent)
+                .ifPresent(it -> directory.delete(it.login(), timeOf(intent.kind(), account)));
+        if (named(deletion.get()).isPresent()) {
+            return; // the intent is outdated
         }
         close(account);
-        if (intent.kind() == Intent.Kind.DELETE_FOR_GOOD && !isRestorable(deletion.get())) {
-            erase(deletion.get().entry());
+        if (intent.kind() == Intent.Kind.DELETE_FOR_GOOD) {
+            directory
+                    .findDeletion(account)
+                    .filter(it -> !isRestorable(it))
+                    .ifPresent(it -> erase(it.entry()));
         }
     }
 

@@ -1,5 +1,8 @@
 package io.culver.node.cut;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.RequestThrottlingException;
@@ -22,12 +25,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,5 +142,26 @@ class CutDirectoryIT {
     @ValueSource(strings = {"DELETE message_meta", "DELETE blob_chunk", "DELETE account_object"})
     void aLateDeletionSparesWhatALaterAttemptHasWritten(String statement) {
         IntentScenes.unpackPastAPausedAttempt(CutDirectoryIT::emptied, folder, statement);
+    }
+
+    @Test
+    void anAccountWhoseNameIsRemovedLateCanBeUndeleted() {
+        try (var world = new World(CutDirectoryIT::emptied, folder, false)) {
+            FutureTask<String> first =
+                    IntentScenes.pause(world, "account delete {account:$ada}", "DELETE login");
+            world.pass(Duration.ofMinutes(5));
+            assertEquals(Optional.empty(), world.store.accounts().directory().find(World.ADA));
+            world.run("account undelete {account:$ada}");
+
+            world.knife.wake();
+            assertThrows(ExecutionException.class, first::get);
+
+            world.run("account undelete {account:$ada}");
+            assertEquals(
+                    2,
+                    World.parse(world.run(world.second, "account verify {account:$ada}"))
+                            .path("messages")
+                            .asInt());
+        }
     }
 }

@@ -37,7 +37,7 @@ class CutOperationsTest {
                     "console sso-end",
                     "needs a provider; writes as 'console login'",
                     "event confirm",
-                    "NoEventLostTest interrupts it",
+                    "needs a running stream",
                     "account open",
                     "needs an IMAP server");
 

@@ -12,6 +12,8 @@ import io.culver.accounts.store.cassandra.AccountNameTable.Claim;
 import io.culver.accounts.store.cassandra.LoginTable.Keyed;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.storage.WritePermit;
+import io.culver.storage.cassandra.CasOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -160,12 +162,27 @@ final class CassandraAccountDirectory implements AccountDirectory {
             return false;
         }
         List<Claim> claims = claims(row.get(), row.get().entry().names());
-        deletions.write(new Deletion(row.get().entry(), time));
-        boolean isDeleted = accounts.delete(row.get()).isApplied();
+        var deletion = new Deletion(row.get().entry(), time);
+        deletions.write(deletion);
+        CasOutcome outcome = accounts.delete(row.get());
+        if (outcome == CasOutcome.APPLIED || outcome == CasOutcome.UNKNOWN) {
+            keepRecord(deletion);
+        }
+        boolean isDeleted = outcome.isApplied();
         if (isDeleted) {
             claims.forEach(names::delete);
         }
         return isDeleted;
+    }
+
+    /**
+     * If this node has hung while it sent the deletion, the account may have been undeleted
+     * meanwhile. It must not vanish without a record.
+     */
+    private void keepRecord(Deletion deletion) {
+        if (deletions.find(deletion.entry().account()).isEmpty()) {
+            WritePermit.NONE.run(() -> deletions.write(deletion));
+        }
     }
 
     @Override
