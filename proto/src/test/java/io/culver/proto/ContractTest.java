@@ -34,6 +34,7 @@ import io.culver.proto.storage.v1.CredentialProto;
 import io.culver.proto.storage.v1.DomainProto;
 import io.culver.proto.storage.v1.EntryProto;
 import io.culver.proto.storage.v1.IndexProto;
+import io.culver.proto.storage.v1.IntentProto;
 import io.culver.proto.storage.v1.LoginsProto;
 import io.culver.proto.storage.v1.ParcelProto;
 import io.culver.proto.storage.v1.ReceiversProto;
@@ -89,6 +90,7 @@ class ContractTest {
                     EntryProto.getDescriptor(),
                     IndexProto.getDescriptor(),
                     CredentialProto.getDescriptor(),
+                    IntentProto.getDescriptor(),
                     LoginsProto.getDescriptor(),
                     ReceiversProto.getDescriptor(),
                     ParcelProto.getDescriptor(),

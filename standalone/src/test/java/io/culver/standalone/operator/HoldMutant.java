@@ -28,7 +28,7 @@ enum HoldMutant {
             Story.DELETE,
             Officers.LOST,
             unguarded(),
-            answering("mailbox.upkeep.AccountRemoval", "remove", "keeps", false)),
+            answering("mailbox.upkeep.AccountRemoval", "removeClaimed", "keeps", false)),
     UNPACKS_OVER_A_HOLD(Story.UNPACK, Officers.LOST, unguarded()),
     MOVES_WITHOUT_THE_HOLD(
             Story.MOVE,
@@ -67,7 +67,7 @@ enum HoldMutant {
     SHOWS_AN_ERASED_ACCOUNT(
             Story.DELETE,
             "a hold shows",
-            omitting("mailbox.upkeep.AccountRemoval", "remove", "hide")),
+            omitting("mailbox.upkeep.AccountRemoval", "removeClaimed", "hide")),
     SHOWS_A_REFUSAL(
             Story.DESTROY,
             "a hold shows",
