@@ -22,6 +22,15 @@ public record Deletion(DirectoryEntry entry, Instant time) {
         return new Deletion(entry, Instant.EPOCH);
     }
 
+    /** The record of an account that cannot be undeleted, and whose rest the next sweep removes. */
+    public static Deletion givenUp(DirectoryEntry entry) {
+        return new Deletion(entry, Instant.EPOCH.plusMillis(1));
+    }
+
+    public boolean isGivenUp() {
+        return equals(givenUp(entry));
+    }
+
     public boolean isErased() {
         return time.equals(Instant.EPOCH);
     }

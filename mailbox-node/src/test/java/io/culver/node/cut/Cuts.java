@@ -36,6 +36,9 @@ import java.util.stream.Stream;
  * run, or had run once.
  */
 final class Cuts {
+    /** In place of a number of runs: only {@link Scene#firstHalf} has run. */
+    private static final int HALF = -1;
+
     private final Scene scene;
     private final Stores stores;
     private final Path folder;
@@ -104,6 +107,9 @@ final class Cuts {
 
     private Map<String, String> undisturbed(int runs, boolean withSequel) {
         try (World world = prepare()) {
+            if (runs == HALF) {
+                scene.firstHalf.orElseThrow().at(world, world.first);
+            }
             if (runs > 0) {
                 scene.operation.at(world, world.first);
             }
@@ -268,7 +274,15 @@ final class Cuts {
     private Optional<String> differences(
             Map<String, String> found, List<Integer> runs, boolean withSequel) {
         List<Map<String, String>> allowed =
-                runs.stream().map(it -> expected(it, withSequel)).toList();
+                Stream.concat(
+                                runs.stream(),
+                                scene
+                                        .firstHalf
+                                        .filter(_ -> runs.contains(0))
+                                        .map(_ -> HALF)
+                                        .stream())
+                        .map(it -> expected(it, withSequel))
+                        .toList();
         List<Set<String>> differing = allowed.stream().map(it -> differing(it, found)).toList();
         boolean isOpen = runs.contains(0) && runs.contains(1);
         differing.forEach(

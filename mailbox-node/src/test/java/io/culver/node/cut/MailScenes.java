@@ -97,6 +97,10 @@ final class MailScenes {
                         .after(PACK, "account delete {account:$ada, now:true}")
                         .after((world, _) -> world.pass(Duration.ofHours(2)))
                         .with(NO_STATUS),
+                Scene.of("account unpack {file:$file, replace:true}")
+                        .after(PACK, "account delete {account:$ada}")
+                        .beginningAs("site erase {account:$ada}")
+                        .with(NO_STATUS),
                 new Scene("account move", MailScenes::move).with(NO_STATUS),
                 // A further life only makes mail programs load the account anew.
                 Scene.of("account move {account:$ada, cancel:true}")

@@ -3,6 +3,7 @@ package io.culver.node.cut;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -43,6 +44,9 @@ final class Scene {
     /** What the caller does next, while a paused node still has the request. */
     Step sequel = (_, _) -> {};
 
+    /** If it begins with an operation of its own, that one. It may have run without the rest. */
+    Optional<Step> firstHalf = Optional.empty();
+
     /** The things that may be between before and after, until the operation is repeated. */
     Predicate<String> isGradual = _ -> false;
 
@@ -70,6 +74,11 @@ final class Scene {
 
     Scene then(String... lines) {
         sequel = (world, node) -> Stream.of(lines).forEach(it -> world.run(node, it));
+        return this;
+    }
+
+    Scene beginningAs(String line) {
+        firstHalf = Optional.of(Step.of(line));
         return this;
     }
 

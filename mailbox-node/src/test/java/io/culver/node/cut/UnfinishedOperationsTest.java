@@ -12,6 +12,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Intent;
 import io.culver.mailbox.limits.SharingLimits;
 import io.culver.mailbox.peer.Peers;
+import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -82,7 +83,8 @@ class UnfinishedOperationsTest extends WorldFixture {
         var _ = dieAt("AccountLog.append", "account unpack {file:$file}");
         world.peers =
                 List.of(new Peers.Node("old", Optional.of(Release.V0_5), Optional.empty(), false));
-        world.pass(Duration.ofHours(1));
+        world.clock.advance(Duration.ofHours(1));
+        DirectorySlice.ALL.forEach(world.accounts().intents()::finishAbandoned);
         String refusal =
                 String.valueOf(
                         assertThrows(MailException.class, () -> unfinished("$ada")).getMessage());
@@ -195,5 +197,22 @@ class UnfinishedOperationsTest extends WorldFixture {
         world.run(MailScenes.DELETE, "account bring-back {account:$ada}");
 
         assertEquals(before, accounts());
+    }
+
+    @Test
+    void anUnpackThatIsRolledBackStopsNoMailOfAGroup() {
+        var address = new LoginName("all@a.example");
+        world.run(
+                "group address add {group:'team@a.example', address:'all@a.example'}",
+                MailScenes.PACK,
+                "account delete {account:$ada}");
+        var _ = dieAt("AccountLog.append", "account unpack {file:$file}");
+        assertEquals(List.of(World.BOB), world.second.core.accounts().recipients().expand(address));
+
+        world.pass(Duration.ofMinutes(5));
+
+        assertEquals(
+                List.of(World.BOB),
+                world.accounts().groups().users(new GroupName("team@a.example")));
     }
 }

@@ -44,7 +44,7 @@ class RepeatedArrivalTest extends ExpiredMailFixture {
                 };
         TaskNode slow = nodeOn(Hook.before(shared, () -> overtaking));
 
-        refuses(MailError.ALREADY_EXISTS, () -> unpack(slow, OPERATOR, pack, true));
+        refuses(MailError.UNAVAILABLE, () -> unpack(slow, OPERATOR, pack, true));
 
         assertEquals(List.of(), owners(quick).verify(ada).differences());
     }
@@ -60,13 +60,13 @@ class RepeatedArrivalTest extends ExpiredMailFixture {
                     if (name.equals("MessageStore.put")) {
                         clock.advance(IntentLimits.ABANDONED);
                         assertEquals(1, unpack(quick, OPERATOR, pack, false));
-                        throw new MailException(MailError.LIMIT, "no room");
+                        throw new MailException(MailError.UNAVAILABLE, "no room");
                     }
                     return call.get();
                 };
         TaskNode slow = nodeOn(Hook.before(shared, () -> overtaking));
 
-        refuses(MailError.LIMIT, () -> unpack(slow, OPERATOR, pack, false));
+        refuses(MailError.UNAVAILABLE, () -> unpack(slow, OPERATOR, pack, false));
 
         assertTrue(has(quick, email));
         assertEquals(List.of(), owners(quick).verify(ada).differences());

@@ -164,7 +164,7 @@ public record SiteErasure(StandbyNode node, boolean knowsOfHolds) {
     private void remove(Deletion deletion, Runnable pause) {
         AccountId account = deletion.entry().account();
         // Not yet Deletion.erased, which under a legal hold means that nothing is left to do.
-        var due = new Deletion(deletion.entry(), Instant.EPOCH.plusMillis(1));
+        Deletion due = Deletion.givenUp(deletion.entry());
         directory().putDeletion(due);
         if (node.store().accountLog().head(account).isPresent()) {
             node.owners().statuses().close(account);

@@ -1,6 +1,8 @@
 package io.culver.node.transfer.move;
 
 import io.culver.accounts.intent.Claim;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Intent;
 import io.culver.mailbox.contents.DeleteContents;
@@ -29,13 +31,19 @@ public record ArrivalEnds(Destination here) {
         Optional<DirectoryEntry> named = here.users().names().find(claim.intent());
         if (named.isPresent()) {
             complete(named.get());
-        } else if (here.accounts().directory().findDeletion(id).isEmpty() && !isRenamed(id)) {
+        } else if (here.accounts()
+                        .directory()
+                        .findDeletion(id)
+                        .map(Deletion::isGivenUp)
+                        .orElse(true)
+                && !isRenamed(id)) {
             removeAll(claim);
         }
     }
 
     /** The steps after the account has got its names. Can be repeated. */
     void complete(DirectoryEntry entry) {
+        here.accounts().directory().forgetDeletion(entry.account());
         here.users()
                 .nameCopies()
                 .write(
@@ -69,8 +77,12 @@ public record ArrivalEnds(Destination here) {
         AccountId id = claim.intent().account();
         here.holds().withdrawUnconfirmed(id);
         here.owners().guard().require(id);
-        // First, so that nobody undeletes half an account.
-        here.accounts().directory().forgetDeletion(id);
+        // First, so that nobody undeletes half an account. If none arrives, sweeping finds its
+        // groups and rights by this record.
+        AccountDirectory directory = here.accounts().directory();
+        directory
+                .findDeletion(id)
+                .ifPresent(it -> directory.putDeletion(Deletion.givenUp(it.entry())));
         if (here.store().accountLog().head(id).isPresent()) {
             here.owners().statuses().close(id);
         }
