@@ -154,6 +154,16 @@ public final class AccountDeletion {
         return kind == Intent.Kind.DELETE ? clock.instant() : mail.removedSoon(account);
     }
 
+    /**
+     * To be called before "no such account" answers a delete: its caller takes that to mean that an
+     * earlier one is done.
+     */
+    public void awaitEarlier(LoginName login) {
+        if (deletedNames.contains(login)) {
+            intents.find(login).ifPresent(intents::await);
+        }
+    }
+
     private DirectoryEntry toDelete(LoginName login) {
         DirectoryEntry entry = names.entry(login);
         // If two accounts had the two spellings, a repeated command must not delete the second.

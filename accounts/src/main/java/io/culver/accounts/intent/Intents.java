@@ -96,6 +96,11 @@ public final class Intents {
                 .findAny();
     }
 
+    /** Returns when an operation has ended. Fails as {@link #claim}. */
+    public void await(Intent intent) {
+        claim(Intent.Kind.NONE, intent.account(), List.of()).end();
+    }
+
     /** Does work under a claim. It must read anew what it relies on. Fails as {@link #claim}. */
     public void run(
             Intent.Kind kind, AccountId account, List<LoginName> names, Consumer<Claim> work) {

@@ -49,6 +49,9 @@ public record DeleteAccount(
 
     @Override
     public Done run(Call<AccountTopic> on) {
+        if (on.directory().find(account).isEmpty()) {
+            on.accounts().deletion().awaitEarlier(account);
+        }
         AccountId id = on.accounts().find(account);
         if (now && !on.caller().isOperator() && on.topic().copy().mayLackHolds()) {
             on.accounts().deletion().deleteAtNextSweep(account);

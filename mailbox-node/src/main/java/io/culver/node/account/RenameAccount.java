@@ -1,5 +1,6 @@
 package io.culver.node.account;
 
+import io.culver.accounts.intent.Intents;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -30,6 +31,13 @@ public record RenameAccount(
 
     @Override
     public Done run(Call<AccountTopic> on) {
+        // The caller of a repetition takes "no such account" to mean that all is done.
+        Intents intents = on.accounts().intents();
+        on.directory()
+                .find(newName)
+                .flatMap(it -> intents.find(it.account()))
+                .filter(it -> it.names().contains(account))
+                .ifPresent(intents::await);
         if (!on.caller().rights().contains(Right.SYSTEM)
                 && on.topic()
                         .suspended()

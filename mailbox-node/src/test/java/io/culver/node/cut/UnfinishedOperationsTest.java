@@ -215,4 +215,17 @@ class UnfinishedOperationsTest extends WorldFixture {
                 List.of(World.BOB),
                 world.accounts().groups().users(new GroupName("team@a.example")));
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {RENAME, "account delete {account:$ada}"})
+    void aRepetitionFinishesTheFirstAttemptBeforeItFindsNoAccount(String line) {
+        var _ = dieAt("Registry.delete domain-member", line);
+        world.clock.advance(IntentLimits.ABANDONED);
+
+        assertEquals(
+                MailError.NO_SUCH_ACCOUNT,
+                assertThrows(MailException.class, () -> world.run(line)).error());
+
+        assertEquals(Optional.empty(), world.accounts().intents().find(world.ada));
+    }
 }
