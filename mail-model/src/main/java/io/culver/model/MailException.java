@@ -64,10 +64,13 @@ public sealed class MailException extends RuntimeException permits LimitExceptio
 
     /** This failure, as that of a request which has already written something. */
     public MailException afterWrite() {
-        return error == MailError.UNAVAILABLE
+        String text = String.valueOf(getMessage());
+        return isTemporary()
                 ? new MailException(
                         MailError.OUTCOME_UNKNOWN,
-                        getMessage() + "; the change may or may not have been made")
+                        text.contains("may or may not")
+                                ? text
+                                : text + "; the change may or may not have been made")
                 : this;
     }
 

@@ -54,15 +54,22 @@ public final class Replies<T> implements AutoCloseable {
             beforeFailing.accept(e);
             throw isRead
                     ? GrpcErrors.fromRead(GrpcErrors.unchecked(e))
-                    : ServiceCalls.changeFailed(e);
+                    : explained(ServiceCalls.changeFailed(e));
         } catch (InterruptedException _) {
             throw ServiceCalls.interrupted(call);
         } catch (TimeoutException _) {
             close();
-            throw new MailException(
-                    isRead ? MailError.UNAVAILABLE : MailError.OUTCOME_UNKNOWN,
-                    "the service stopped responding");
+            var silence =
+                    new MailException(MailError.UNAVAILABLE, "the service stopped responding");
+            throw isRead ? silence : silence.afterWrite();
         }
+    }
+
+    /** A command shows only the text. */
+    private static RuntimeException explained(RuntimeException failure) {
+        return failure instanceof MailException it && it.error() == MailError.OUTCOME_UNKNOWN
+                ? it.afterWrite()
+                : failure;
     }
 
     /** Passes on all that remain. The call is cancelled if the consumer fails. */
