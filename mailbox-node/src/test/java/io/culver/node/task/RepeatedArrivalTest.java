@@ -11,6 +11,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.site.Hook;
+import io.culver.storage.WritePermit;
 import io.culver.transfer.grpc.PackedAccount;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,21 @@ import org.junit.jupiter.api.Test;
 /** Attempts to pack or add one account that overlap. */
 @Tag("slow")
 class RepeatedArrivalTest extends ExpiredMailFixture {
+    private static final Hook AWAY =
+            (_, _, _) -> {
+                throw new MailException(MailError.UNAVAILABLE, "away");
+            };
+
+    /** Meanwhile the slow node cannot renew its claim. */
+    private volatile boolean isOvertaken;
+
+    private void overtake(TaskNode quick, byte[] pack, boolean replaces) {
+        isOvertaken = true;
+        clock.advance(IntentLimits.ABANDONED);
+        WritePermit.NONE.run(() -> assertEquals(1, unpack(quick, OPERATOR, pack, replaces)));
+        isOvertaken = false;
+    }
+
     @Test
     void aCheckThatAnotherNodeOvertakesDeletesNothing() throws IOException {
         Store shared = MemoryStore.open();
@@ -37,12 +53,11 @@ class RepeatedArrivalTest extends ExpiredMailFixture {
         Hook overtaking =
                 (name, _, call) -> {
                     if (name.equals("SnapshotStore.put") && isDue.getAndSet(false)) {
-                        clock.advance(IntentLimits.ABANDONED);
-                        assertEquals(1, unpack(quick, OPERATOR, pack, true));
+                        overtake(quick, pack, true);
                     }
                     return call.get();
                 };
-        TaskNode slow = nodeOn(Hook.before(shared, () -> overtaking));
+        TaskNode slow = nodeOn(Hook.before(shared, () -> isOvertaken ? AWAY : overtaking));
 
         refuses(MailError.UNAVAILABLE, () -> unpack(slow, OPERATOR, pack, true));
 
@@ -58,15 +73,14 @@ class RepeatedArrivalTest extends ExpiredMailFixture {
         Hook overtaking =
                 (name, _, call) -> {
                     if (name.equals("MessageStore.put")) {
-                        clock.advance(IntentLimits.ABANDONED);
-                        assertEquals(1, unpack(quick, OPERATOR, pack, false));
-                        throw new MailException(MailError.UNAVAILABLE, "no room");
+                        overtake(quick, pack, false);
+                        throw new MailException(MailError.LIMIT, "no room");
                     }
                     return call.get();
                 };
-        TaskNode slow = nodeOn(Hook.before(shared, () -> overtaking));
+        TaskNode slow = nodeOn(Hook.before(shared, () -> isOvertaken ? AWAY : overtaking));
 
-        refuses(MailError.UNAVAILABLE, () -> unpack(slow, OPERATOR, pack, false));
+        refuses(MailError.LIMIT, () -> unpack(slow, OPERATOR, pack, false));
 
         assertTrue(has(quick, email));
         assertEquals(List.of(), owners(quick).verify(ada).differences());
