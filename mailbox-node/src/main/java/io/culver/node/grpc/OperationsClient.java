@@ -31,7 +31,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -166,23 +165,21 @@ public final class OperationsClient {
                         .orElse(String.valueOf(arguments.hashCode()));
         String action =
                 operation.map(it -> it.audit().action()).orElse(type.name().replace(' ', '-'));
-        var stub = stub(key, action);
-        Optional<LostRequest> loss = Optional.empty();
-        if (clock.isPresent() && !description.reads()) {
-            Instant end = clock.get().instant().plus(TimeLimit.OF_CHANGE);
-            request.setNotAfter(end.toEpochMilli());
-            loss =
-                    Optional.of(new LostRequest(clock.get(), end))
-                            .filter(_ -> mayLeaveHangingNode());
+        Function<OperationsGrpc.OperationsBlockingV2Stub, Replies<Reply>> send =
+                stub ->
+                        new Replies<>(
+                                stub.run(request.build()),
+                                isLong ? ServiceCalls.SILENCE : SILENCE,
+                                description.reads(),
+                                it -> new Reply(it.getResult(), it.getTask()));
+        if (clock.isEmpty() || description.reads()) {
+            return send.apply(stub(key, action));
         }
-        var replies =
-                new Replies<>(
-                        loss.map(stub::withInterceptors).orElse(stub).run(request.build()),
-                        isLong ? ServiceCalls.SILENCE : SILENCE,
-                        description.reads(),
-                        it -> new Reply(it.getResult(), it.getTask()));
-        loss.ifPresent(it -> replies.beforeFailing(it::awaitEnd));
-        return replies;
+        var limited = new LimitedRequest(clock.get(), mayLeaveHangingNode());
+        return limited.send(end -> {
+            request.setNotAfter(end.toEpochMilli());
+            return send.apply(stub(key, action).withInterceptors(limited));
+        });
     }
 
     /** A front end does after three seconds. A command waits for longer than the time limit. */

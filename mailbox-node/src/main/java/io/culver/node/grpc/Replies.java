@@ -19,7 +19,10 @@ public final class Replies<T> implements AutoCloseable {
     private final Source<T> source;
     private final BlockingClientCall<?, ?> call;
     private final boolean isRead;
-    private Consumer<StatusException> beforeFailing = _ -> {};
+    private Function<StatusException, Optional<Replies<T>>> onFailure = _ -> Optional.empty();
+
+    /** The call that has taken the place of this one. */
+    private volatile Optional<Replies<T>> retry = Optional.empty();
 
     private interface Source<T> {
         Optional<T> read() throws StatusException, InterruptedException, TimeoutException;
@@ -41,17 +44,20 @@ public final class Replies<T> implements AutoCloseable {
         this.isRead = isRead;
     }
 
-    /** Sets what runs before a failure of the call is reported. */
-    void beforeFailing(Consumer<StatusException> step) {
-        beforeFailing = step;
+    /** Sets what runs before a failure is reported. It may return another call to read instead. */
+    void onFailure(Function<StatusException, Optional<Replies<T>>> step) {
+        onFailure = step;
     }
 
     /** Waits for the next one; empty at the end. */
     public Optional<T> next() {
         try {
-            return source.read();
+            return retry.isPresent() ? retry.get().next() : source.read();
         } catch (StatusException e) {
-            beforeFailing.accept(e);
+            retry = onFailure.apply(e);
+            if (retry.isPresent()) {
+                return next();
+            }
             throw isRead
                     ? GrpcErrors.fromRead(GrpcErrors.unchecked(e))
                     : explained(ServiceCalls.changeFailed(e));
@@ -94,5 +100,6 @@ public final class Replies<T> implements AutoCloseable {
     @Override
     public void close() {
         call.cancel("the receiver has ended", null);
+        retry.ifPresent(Replies::close);
     }
 }

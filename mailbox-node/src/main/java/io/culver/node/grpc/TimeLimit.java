@@ -5,12 +5,15 @@ import io.culver.model.MailException;
 import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.OperationType;
+import io.culver.proto.GrpcErrors;
 import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.storage.WritePermit;
 import io.grpc.Context;
+import io.grpc.StatusException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -21,6 +24,9 @@ import java.util.function.Supplier;
 public final class TimeLimit {
     /** From sending a request to its last write. Clocks may differ by half a minute. */
     public static final Duration OF_CHANGE = Duration.ofSeconds(40);
+
+    /** Identifies the cause between processes. The node's time follows. */
+    private static final String LATE = "the request arrived after its time limit, at ";
 
     private final Clock clock;
     private final Instant end;
@@ -62,15 +68,21 @@ public final class TimeLimit {
      */
     <T> T run(Supplier<T> work) {
         if (isOver()) {
-            throw new MailException(
-                    MailError.UNAVAILABLE,
-                    "the request arrived after its time limit; if that recurs, compare the machines' clocks");
+            throw new MailException(MailError.UNAVAILABLE, LATE + clock.instant());
         }
         try {
             return new WritePermit(this::requireWanted, () -> hasWritten = true).get(work);
         } catch (MailException failure) {
             throw hasWritten ? failure.afterWrite() : failure;
         }
+    }
+
+    /** The time of the node, if it has refused a request as late. */
+    static Optional<Instant> timeOfRefusal(StatusException failure) {
+        return GrpcErrors.refusal(GrpcErrors.unchecked(failure))
+                .map(MailException::getMessage)
+                .filter(it -> it.startsWith(LATE))
+                .map(it -> Instant.parse(it.substring(LATE.length())));
     }
 
     private boolean isOver() {

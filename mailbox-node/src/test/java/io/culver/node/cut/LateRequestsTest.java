@@ -14,7 +14,13 @@ import io.culver.node.grpc.TimeLimit;
 import io.culver.proto.mailbox.v1.OperationsGrpc;
 import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.proto.mailbox.v1.RunResponse;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
@@ -43,15 +49,33 @@ class LateRequestsTest extends WorldFixture {
 
     @Test
     void oneThatArrivesLateIsRefusedUnlessItHasNoLimit() {
-        var client = new OperationsClient(world.first.channel);
-        Clock earlier = Clock.offset(world.clock, TimeLimit.OF_CHANGE.plusSeconds(1).negated());
+        ClientInterceptor slow =
+                new ClientInterceptor() {
+                    @Override
+                    public <Q, R> ClientCall<Q, R> interceptCall(
+                            MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+                        world.clock.advance(TimeLimit.OF_CHANGE.plusSeconds(1));
+                        return next.newCall(method, options);
+                    }
+                };
+        var client = new OperationsClient(ClientInterceptors.intercept(world.first.channel, slow));
         assertEquals(
                 MailError.UNAVAILABLE,
-                assertThrows(MailException.class, () -> client.withTimeLimit(earlier).run(DISABLE))
+                assertThrows(
+                                MailException.class,
+                                () -> client.withTimeLimit(world.clock).run(DISABLE))
                         .error());
         assertFalse(isDisabled());
 
         client.run(DISABLE);
+        assertTrue(isDisabled());
+    }
+
+    @Test
+    void aCallerWhoseClockIsBehindIsServed() {
+        new OperationsClient(world.first.channel)
+                .withTimeLimit(Clock.offset(world.clock, Duration.ofDays(-3)))
+                .run(DISABLE);
         assertTrue(isDisabled());
     }
 
