@@ -192,7 +192,7 @@ final class Picture {
         put(label + " groups", sorted(world.accounts().groups().recorded(account).stream(), " "));
         put(
                 label + " retention",
-                world.store.retentions().find(account).map(RetentionSetting::period));
+                world.store.retentions().find(account).flatMap(RetentionSetting::period));
         put(label + " expiry", world.store.expiries().find(account).setting());
         Optional<Head> head = world.store.accountLog().head(account);
         put(label + " log", head.map(Head::status));

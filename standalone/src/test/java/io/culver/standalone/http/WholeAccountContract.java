@@ -56,6 +56,7 @@ abstract class WholeAccountContract {
             Set.of(
                     "access-XYZ",
                     "moved-XYZ",
+                    "intents/SLICE", // only while an operation runs
                     "arriving-XYZ",
                     "hold-XYZ",
                     "lingering-hold-XYZ",
@@ -202,7 +203,8 @@ abstract class WholeAccountContract {
     static void letExpire(ServedApi api, Clock clock) {
         MailboxNode node = api.server.node().orElseThrow();
         for (Round round : node.rounds()) {
-            if (round.period().compareTo(Duration.ofMinutes(5)) >= 0) {
+            if (round.period().compareTo(Duration.ofMinutes(5)) >= 0
+                    || round.name().equals("intents")) {
                 runOnce(node, round);
             }
         }
