@@ -261,7 +261,9 @@ final class CutNode implements AutoCloseable {
     }
 
     private Duration realTime(Duration time) {
-        if (Thread.currentThread().getName().startsWith("round-")) {
+        String thread = Thread.currentThread().getName();
+        // A node that starts waits for the first check of its buckets.
+        if (thread.startsWith("round-") && !(thread.equals("round-buckets") && time.isZero())) {
             throw new CancellationException("the test makes the passes");
         }
         if (time.isPositive()) {
