@@ -10,6 +10,8 @@ import com.datastax.oss.driver.api.core.cql.BatchStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.Statement;
+import io.culver.accounts.limits.IntentLimits;
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.node.site.Hook;
@@ -149,7 +151,8 @@ class CutDirectoryIT {
         try (var world = new World(CutDirectoryIT::emptied, folder, false)) {
             FutureTask<String> first =
                     IntentScenes.pause(world, "account delete {account:$ada}", "DELETE login");
-            world.pass(Duration.ofMinutes(5));
+            world.clock.advance(IntentLimits.ABANDONED);
+            DirectorySlice.ALL.forEach(world.accounts().intents()::finishAbandoned);
             assertEquals(Optional.empty(), world.store.accounts().directory().find(World.ADA));
             world.run("account undelete {account:$ada}");
 
