@@ -67,7 +67,9 @@ final class Cuts {
         assertEquals(
                 has(Scene.Trait.UNSEEN),
                 expected(0, false).equals(expected(1, false)),
-                "whether the operation changes nothing that is compared");
+                () ->
+                        "whether nothing changes: "
+                                + differing(expected(0, false), expected(1, false)));
         for (Fault fault : faults) {
             if (fault == Fault.OVERTAKEN && has(Scene.Trait.ALONE)) {
                 continue;

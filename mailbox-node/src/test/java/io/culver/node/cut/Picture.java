@@ -202,16 +202,16 @@ final class Picture {
                     label,
                     world.second.core.mail().owners().wholeState(account).readAny().state());
         } else {
+            // Sort keys go with their messages, and no node caches them.
             put(
                     label + " remains",
                     world.store.snapshots().list(account).size()
                             + world.store.uidls().list(account, 0).size()
                             + world.store
                                     .messages()
-                                    .get(
+                                    .sortKeys(
                                             account,
                                             LongStream.range(1, 20).mapToObj(EmailId::new).toList())
-                                    .found()
                                     .size());
         }
     }
