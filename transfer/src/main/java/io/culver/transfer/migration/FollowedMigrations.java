@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
 
 /** Imports accounts with their UIDs, several at the same time, and opens them. */
 public final class FollowedMigrations {
+    /** How mailbox nodes of all versions refuse to open an account again. */
+    public static final String IS_OPEN = "The account is open";
+
     private static final Logger log = LoggerFactory.getLogger(FollowedMigrations.class);
 
     private final ServiceConnection client;
@@ -141,9 +144,7 @@ public final class FollowedMigrations {
                     try {
                         AccountId id = client.findAccount(account);
                         Map<MailboxName, MailboxStatus> opened =
-                                isUnchecked
-                                        ? FollowCall.open(client.channel(), account)
-                                        : openIfEqual(account, id);
+                                openUnlessDone(account, id, isUnchecked);
                         records.delete(id);
                         out.opened(account, opened);
                         return true;
@@ -152,6 +153,22 @@ public final class FollowedMigrations {
                         return false;
                     }
                 });
+    }
+
+    /**
+     * Returns no mailboxes if an interrupted attempt has opened the account, and left its record
+     * with the password.
+     */
+    private Map<MailboxName, MailboxStatus> openUnlessDone(
+            LoginName name, AccountId id, boolean isUnchecked) throws IOException {
+        try {
+            return isUnchecked ? FollowCall.open(client.channel(), name) : openIfEqual(name, id);
+        } catch (MailException refusal) {
+            if (IS_OPEN.equals(refusal.getMessage()) && isRecorded(id)) {
+                return Map.of();
+            }
+            throw refusal;
+        }
     }
 
     private Map<MailboxName, MailboxStatus> openIfEqual(LoginName name, AccountId id)
