@@ -108,6 +108,11 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>no.nav.security</groupId>
+          <artifactId>mock-oauth2-server</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>com.standardwebhooks</groupId>
           <artifactId>standardwebhooks</artifactId>
           <scope>test</scope>

@@ -124,6 +124,7 @@ final class AccountScenes {
                 Scene.of("console: console lock-out {account:$ada, token:$console}")
                         .leaving("row console/"),
                 Scene.of("account login-link {account:$ada}").with(EACH_TIME),
+                new Scene("console sso-end", SignOn::logIn).with(EACH_TIME, Scene.Trait.SIGN_ON),
                 // A link is used up before its login is stored: it must never work twice.
                 Scene.of("nobody: console link {key:$key}")
                         .after("account login-link {account:$ada}")

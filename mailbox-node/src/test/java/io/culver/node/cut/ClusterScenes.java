@@ -7,7 +7,10 @@ import static io.culver.node.cut.Scene.Trait.NO_STATUS;
 import static io.culver.node.cut.Scene.Trait.UNSEEN;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.culver.mailbox.store.LogPosition;
 import io.culver.model.MailException;
+import io.culver.model.ModSeq;
+import io.culver.node.event.feed.Receipt;
 import io.culver.node.upkeep.VerifyAccounts;
 import java.time.Duration;
 import java.util.List;
@@ -37,12 +40,15 @@ final class ClusterScenes {
                 Scene.of("receiver remove {name:'panel', domain:'a.example'}")
                         .after(RECEIVER)
                         .then(RECEIVER)
-                        .gradually("receiver list"),
+                        .gradually("receiver (list|show)"),
                 Scene.of("receiver renew {name:'hook'}")
                         .after("receiver add {name:'hook', address:'http://127.0.0.1:9/'}")
                         .with(EACH_TIME, UNSEEN),
                 Scene.of("account rename {account:$ada, newName:$king, keep:true}")
                         .after("receiver add {name:'panel', kinds:['account']}"),
+                Scene.of("event confirm {name:'panel', domain:'a.example', receipts:[$receipt]}")
+                        .after(RECEIVER)
+                        .after(ClusterScenes::deliver),
                 // A start that was given up shows as a failed task.
                 new Scene("start of a task", ClusterScenes::startTask).gradually("row task"),
                 Scene.of("task cancel {task:1}").after(ClusterScenes::startTask),
@@ -177,5 +183,13 @@ final class ClusterScenes {
         handOver(world, node);
         world.run(FOLLOW);
         world.ship();
+    }
+
+    /** Leaves the receipt for a new message's event. */
+    private static void deliver(World world, CutNode node) {
+        world.append(node, "INBOX", 30);
+        ModSeq head = world.store.accountLog().head(world.ada).orElseThrow().seq();
+        world.values.put(
+                "receipt", new Receipt(world.ada, false, new LogPosition(head, 0)).toString());
     }
 }

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -148,7 +149,7 @@ class CutDirectoryIT {
 
     @Test
     void anAccountWhoseNameIsRemovedLateCanBeUndeleted() {
-        try (var world = new World(CutDirectoryIT::emptied, folder, false)) {
+        try (var world = new World(CutDirectoryIT::emptied, folder, Set.of())) {
             FutureTask<String> first =
                     IntentScenes.pause(world, "account delete {account:$ada}", "DELETE login");
             world.clock.advance(IntentLimits.ABANDONED);

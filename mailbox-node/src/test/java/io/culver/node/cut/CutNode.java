@@ -4,7 +4,6 @@ import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.culver.accounts.AccountsConfig;
-import io.culver.accounts.source.IdentitySources;
 import io.culver.file.PrivateFiles;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
@@ -185,7 +184,7 @@ final class CutNode implements AutoCloseable {
                         store,
                         objects,
                         new EmptyIndex(),
-                        IdentitySources.NONE,
+                        world.identities,
                         environment,
                         new Surroundings(data, () -> own, Nodes.one(own), Optional.empty()));
         core = node.core();
@@ -266,6 +265,9 @@ final class CutNode implements AutoCloseable {
         if (thread.startsWith("round-") && !(thread.equals("round-buckets") && time.isZero())) {
             throw new CancellationException("the test makes the passes");
         }
+        if (isRetryingPush()) {
+            throw new CancellationException("no push service runs");
+        }
         if (time.isPositive()) {
             world.clock.advance(time);
         }
@@ -312,5 +314,10 @@ final class CutNode implements AutoCloseable {
         core.mail().owners().evictAll(); // saves their checkpoints
 
         node.close();
+    }
+
+    private static boolean isRetryingPush() {
+        return StackWalker.getInstance()
+                .walk(calls -> calls.anyMatch(it -> it.getClassName().endsWith(".PushThreads")));
     }
 }

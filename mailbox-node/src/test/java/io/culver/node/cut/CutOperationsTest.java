@@ -33,13 +33,7 @@ class CutOperationsTest {
                     "search verify",
                     "likewise",
                     "receiver test",
-                    "only calls the receiver",
-                    "console sso-end",
-                    "needs a provider; writes as 'console login'",
-                    "event confirm",
-                    "needs a running stream",
-                    "account open",
-                    "needs an IMAP server");
+                    "only calls the receiver");
 
     @TempDir Path folder;
 

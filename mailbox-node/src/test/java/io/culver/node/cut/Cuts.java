@@ -91,7 +91,7 @@ final class Cuts {
     }
 
     private World prepare() {
-        var world = new World(stores, folder, has(Scene.Trait.BUCKET));
+        var world = new World(stores, folder, scene.traits);
         for (Step step : scene.preparation) {
             step.at(world, world.second);
             world.clock.advance(Duration.ofSeconds(11));

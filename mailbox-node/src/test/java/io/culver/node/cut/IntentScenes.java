@@ -28,7 +28,7 @@ final class IntentScenes {
     }
 
     static void unpackPastAPausedAttempt(Stores stores, Path folder, String deletion) {
-        try (var world = new World(stores, folder, false)) {
+        try (var world = new World(stores, folder, Set.of())) {
             world.append(world.second, "INBOX", 200_000);
             world.run(
                     "account resync {account:$ada}",

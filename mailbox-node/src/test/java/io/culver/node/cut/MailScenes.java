@@ -4,9 +4,18 @@ import static io.culver.node.cut.Scene.Trait.EACH_TIME;
 import static io.culver.node.cut.Scene.Trait.MANY;
 import static io.culver.node.cut.Scene.Trait.NO_STATUS;
 import static io.culver.node.cut.Scene.Trait.UNSEEN;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.culver.model.MailException;
 import io.culver.transfer.grpc.AccountMoves;
 import io.culver.transfer.grpc.RemoteService;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
@@ -101,6 +110,11 @@ final class MailScenes {
                         .after(PACK, "account delete {account:$ada}")
                         .beginningAs("site erase {account:$ada}")
                         .with(NO_STATUS),
+                // The repetition deletes the password for the other server.
+                Scene.of("account open {accounts:[$bob], anyway:true}")
+                        .after(MailScenes::follow)
+                        .with(NO_STATUS, Scene.Trait.REPORTS)
+                        .gradually("row import-source"),
                 new Scene("account move", MailScenes::move).with(NO_STATUS),
                 // A further life only makes mail programs load the account anew.
                 Scene.of("account move {account:$ada, cancel:true}")
@@ -128,5 +142,30 @@ final class MailScenes {
                                 World.ADA,
                                 new AccountMoves.Terms(false, false, true),
                                 _ -> {});
+    }
+
+    /**
+     * An account follows from the first attempt on, also if that fails: this server offers no TLS.
+     */
+    private static void follow(World world, CutNode node) {
+        try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Thread.startVirtualThread(() -> assertDoesNotThrow(() -> greet(server)));
+            String line =
+                    "import {account:$bob, from:'imap://127.0.0.1:%s', user:'bob', password:$old, keepUids:true}"
+                            .formatted(server.getLocalPort());
+            assertThrows(MailException.class, () -> world.run(node, line));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void greet(ServerSocket server) throws IOException {
+        try (Socket client = server.accept()) {
+            client.getOutputStream()
+                    .write(
+                            "* OK [CAPABILITY IMAP4rev1] ready\r\n"
+                                    .getBytes(StandardCharsets.US_ASCII));
+            var _ = client.getInputStream().read();
+        }
     }
 }

@@ -58,6 +58,7 @@ final class Picture {
                     "administrator list",
                     "support list {domain:'a.example'}",
                     "receiver list",
+                    "receiver show {name:'panel', domain:'a.example'}",
                     "account find {text:'king'}",
                     "sieve get-global {place:'before'}",
                     "console: caller show",
@@ -65,7 +66,7 @@ final class Picture {
                     "account uidls {account:$ada}");
     private static final Pattern VARYING =
             Pattern.compile(
-                    "\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z|\"(crc32c|size|seconds)\":\"?\\w+\"?,?|[0-9a-f-]{36,}|[\\w+/=-]{40,}|[0-9a-f][0-9a-f-]{11,}");
+                    "\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z|\"(crc32c|size|seconds)\":\"?\\w+\"?,?|[0-9a-f-]{36,}|[\\w+/=-]{40,}|[0-9a-f][0-9a-f-]{11,}|(?<=:)\\d{5}(?=\\\\n)");
 
     private final World world;
     private final AccountStore store;

@@ -8,8 +8,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.culver.model.AnnotationName;
 import io.culver.model.OpId;
+import io.culver.model.email.PushSubscription;
 import io.culver.model.email.SenderIdentity;
 import io.culver.proto.IdCodec;
+import io.culver.proto.JmapUserCodec;
 import io.culver.proto.mailbox.v1.CreateRequest;
 import io.culver.proto.mailbox.v1.DeleteRequest;
 import io.culver.proto.mailbox.v1.EditMailboxesRequest;
@@ -19,13 +21,18 @@ import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.RenameRequest;
 import io.culver.proto.mailbox.v1.SetAclRequest;
 import io.culver.proto.mailbox.v1.SetMetadataRequest;
+import io.culver.proto.mailbox.v1.SetPushSubscriptionRequest;
 import io.culver.proto.mailbox.v1.SetVacationRequest;
 import io.culver.proto.mailbox.v1.SubmitEmailRequest;
+import io.culver.proto.mailbox.v1.UploadBlobRequest;
 import io.culver.proto.trust.GrantHeader;
+import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -59,6 +66,15 @@ final class ProgramScenes {
                         .with(UNSEEN),
                 new Scene("Mailbox/set", ProgramScenes::editMailbox),
                 new Scene("VacationResponse/set", ProgramScenes::setVacation),
+                // An unfinished upload expires as others do.
+                new Scene("JMAP upload", ProgramScenes::upload)
+                        .with(EACH_TIME, Scene.Trait.NO_STATUS)
+                        .leaving("row file/.* after PT5M"),
+                new Scene("PushSubscription/set create", ProgramScenes::subscribe)
+                        .with(EACH_TIME, Scene.Trait.NO_STATUS),
+                new Scene("PushSubscription/set update", ProgramScenes::renewSubscription)
+                        .after(ProgramScenes::subscribe)
+                        .with(Scene.Trait.NO_STATUS),
                 // An attempt counts for the limit of sending.
                 new Scene("EmailSubmission/set", ProgramScenes::submit)
                         .with(EACH_TIME)
@@ -162,5 +178,46 @@ final class ProgramScenes {
                 JmapUsersGrpc.newBlockingStub(session(world, node))
                         .submit(request.build())
                         .hasRefusal());
+    }
+
+    private static void upload(World world, CutNode node) {
+        var request =
+                ofAda(world, UploadBlobRequest.newBuilder())
+                        .setOctets(ByteString.copyFrom(new byte[200_000]));
+        var _ =
+                ClientCalls.blockingUnaryCall(
+                        session(world, node),
+                        JmapUsersGrpc.getUploadMethod(),
+                        CallOptions.DEFAULT,
+                        request.build());
+    }
+
+    private static void subscribe(World world, CutNode node) {
+        world.values.put("subscription", setSubscription(world, node, "", "Email"));
+    }
+
+    private static void renewSubscription(World world, CutNode node) {
+        var _ = setSubscription(world, node, world.value("subscription"), "Mailbox");
+    }
+
+    /** Returns its id. */
+    private static String setSubscription(World world, CutNode node, String id, String type) {
+        var terms =
+                new PushSubscription(
+                        id,
+                        "phone",
+                        "",
+                        world.clock.instant().plus(Duration.ofDays(2)),
+                        List.of(type));
+        var request =
+                SetPushSubscriptionRequest.newBuilder()
+                        .setAccountId(IdCodec.encode(world.ada))
+                        .setTerms(JmapUserCodec.encode(terms))
+                        .setUrl("https://127.0.0.1:9/");
+        var response =
+                JmapUsersGrpc.newBlockingStub(session(world, node))
+                        .setSubscription(request.build());
+        assertFalse(response.hasRefusal(), response::toString);
+        return response.getTerms().getId();
     }
 }

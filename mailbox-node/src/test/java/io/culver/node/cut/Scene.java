@@ -33,7 +33,8 @@ final class Scene {
         /** It changes nothing that is compared. */
         UNSEEN,
 
-        BUCKET
+        BUCKET,
+        SIGN_ON
     }
 
     final String name;

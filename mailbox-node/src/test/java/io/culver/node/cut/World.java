@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.ByteString;
 import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
@@ -87,6 +88,7 @@ final class World implements AutoCloseable {
     final ManualClock clock = new ManualClock();
     final Knife knife = new Knife();
     final Store store;
+    final IdentitySources identities;
 
     /** The node that meets the fault, and the other one. */
     final CutNode first;
@@ -116,11 +118,13 @@ final class World implements AutoCloseable {
     private final Path folder;
     private volatile Optional<CutNode> elsewhere = Optional.empty();
 
-    World(Stores stores, Path folder, boolean hasBucket) {
+    World(Stores stores, Path folder, Set<Scene.Trait> traits) {
+        identities = traits.contains(Scene.Trait.SIGN_ON) ? SignOn.SOURCES : IdentitySources.NONE;
         this.folder = folder;
         Stores.Opened opened = stores.open(knife);
         store = opened.plain();
-        Optional<ObjectsConfig> objects = hasBucket ? Optional.of(bucket()) : Optional.empty();
+        Optional<ObjectsConfig> objects =
+                traits.contains(Scene.Trait.BUCKET) ? Optional.of(bucket()) : Optional.empty();
         first = new CutNode(this, opened.cut(), folder.resolve("first"), objects, this::otherSite);
         second =
                 new CutNode(

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +19,7 @@ abstract class WorldFixture {
 
     @BeforeEach
     void open() {
-        world = new World(Stores.MEMORY, folder, false);
+        world = new World(Stores.MEMORY, folder, Set.of());
     }
 
     @AfterEach
