@@ -325,6 +325,11 @@ public final class AccountService implements AutoCloseable {
                         AccountLimits.FIRST_CLEANUP,
                         AccountLimits.CLEANUP_INTERVAL,
                         grants::deleteOldRecords),
+                new Periodic(
+                        "grant-key",
+                        AccountLimits.KEY_CHECK,
+                        AccountLimits.KEY_CHECK,
+                        grants::checkKey),
                 new Periodic("login-counts", counting, counting, logins::writeCounted));
     }
 

@@ -73,5 +73,8 @@ public final class AccountLimits {
     /** How long a write waits for a node's other writes to its section of the registry. */
     public static final Duration SECTION_WAIT = Duration.ofSeconds(30);
 
+    /** For how long a node may sign grants with a key whose replicas are away. */
+    public static final Duration KEY_CHECK = Duration.ofSeconds(30);
+
     private AccountLimits() {}
 }

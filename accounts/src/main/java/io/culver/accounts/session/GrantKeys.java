@@ -2,15 +2,15 @@ package io.culver.accounts.session;
 
 import io.culver.accounts.store.GrantKey;
 import io.culver.accounts.store.GrantRecords;
+import io.culver.model.MailException;
 import io.culver.model.Octets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
@@ -18,9 +18,8 @@ import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
 import org.bouncycastle.crypto.signers.Ed25519Signer;
 
 /**
- * The keys that sign grants. All nodes share them in the store. Once the newest key is a day old,
- * the next node that signs makes a new one. Two nodes may do so at the same time, which does no
- * harm. Thread-safe.
+ * The keys that sign grants. Each node makes its own, once a day, and reads those of the others by
+ * their ids. So no login needs all ranges of a ring. Thread-safe.
  */
 final class GrantKeys {
     /** How long a key signs. */
@@ -29,16 +28,20 @@ final class GrantKeys {
     /** How long a key is kept: longer than its last grants are valid, as nodes' clocks differ. */
     private static final Duration KEPT = AGE.multipliedBy(2);
 
-    /** Reads of the store in a second because of unknown keys. New keys need only a few. */
-    private static final int READS = 10;
+    /** Reads in a second that may find no key, as forged grants cause them. */
+    private static final int MISSES = 10;
+
+    /** For a new key. Each attempt has another id, and so usually other replicas. */
+    private static final int ATTEMPTS = 3;
 
     private final GrantRecords records;
     private final Clock clock;
     private final RandomGenerator random;
     private final ReentrantLock lock = new ReentrantLock();
-    private volatile Map<UUID, Pair> known = Map.of();
+    private final Map<UUID, Pair> known = new ConcurrentHashMap<>();
+    private volatile Optional<Pair> own = Optional.empty();
     private Instant second = Instant.MIN;
-    private int reads;
+    private int misses;
 
     GrantKeys(GrantRecords records, Clock clock, RandomGenerator random) {
         this.records = records;
@@ -73,61 +76,84 @@ final class GrantKeys {
 
     /** The key that signs now. */
     Pair current() {
-        return newest().orElseGet(() -> {
-            lock.lock();
-            try {
-                read();
-                return newest().orElseGet(this::add);
-            } finally {
-                lock.unlock();
-            }
-        });
+        return fresh().orElseGet(this::renew);
     }
 
-    private Optional<Pair> newest() {
+    private Optional<Pair> fresh() {
         Instant oldest = clock.instant().minus(AGE);
-        return known.values().stream()
-                .filter(it -> it.privateKey().isPresent() && it.created().isAfter(oldest))
-                .max(Comparator.comparing(Pair::created));
+        return own.filter(it -> it.created().isAfter(oldest));
     }
 
-    /** The key of this id. Reads the store for an unknown key, unless too many are unknown. */
+    private Pair renew() {
+        lock.lock();
+        try {
+            return fresh().orElseGet(this::addAnywhere);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Replaces this node's key if other nodes could not read it. To be called regularly. */
+    void checkOwn() {
+        if (fresh().filter(it -> !isReadable(it.id())).isPresent()) {
+            var _ = addAnywhere();
+        }
+    }
+
+    private boolean isReadable(UUID id) {
+        try {
+            return records.findKey(id).isPresent();
+        } catch (MailException _) {
+            return false;
+        }
+    }
+
+    /**
+     * The key of this id. Reads the store for an unknown key, unless too many reads have found
+     * none.
+     */
     Optional<Pair> find(UUID id) {
-        if (!known.containsKey(id)) {
-            lock.lock();
-            try {
-                if (!known.containsKey(id) && mayRead()) {
-                    read();
-                }
-            } finally {
-                lock.unlock();
-            }
+        if (!known.containsKey(id) && mayRead()) {
+            records.findKey(id).ifPresentOrElse(it -> known.put(id, decode(it)), this::countMiss);
         }
-        return Optional.ofNullable(known.get(id));
+        return Optional.ofNullable(known.get(id)).filter(it -> !isOld(it.created()));
     }
 
-    private boolean mayRead() {
+    private synchronized boolean mayRead() {
         Instant now = clock.instant();
-        if (!now.isBefore(second.plusSeconds(1))) {
+        if (now.isBefore(second) || !now.isBefore(second.plusSeconds(1))) {
             second = now;
-            reads = 0;
+            misses = 0;
         }
-        reads++;
-        return reads <= READS;
+        return misses < MISSES;
     }
 
-    /** Reads all keys, and deletes old ones. */
-    private void read() {
-        Instant oldest = clock.instant().minus(KEPT);
-        Map<UUID, Pair> found = new HashMap<>();
-        for (GrantKey key : records.keys()) {
-            if (key.created().isBefore(oldest)) {
-                records.deleteKey(key.id());
-            } else {
-                found.put(key.id(), decode(key));
+    private synchronized void countMiss() {
+        misses++;
+    }
+
+    private boolean isOld(Instant created) {
+        return created.isBefore(clock.instant().minus(KEPT));
+    }
+
+    /** Reads all keys. */
+    void deleteOld() {
+        known.values().removeIf(it -> isOld(it.created()));
+        records.keys().stream()
+                .filter(it -> isOld(it.created()))
+                .forEach(it -> records.deleteKey(it.id()));
+    }
+
+    private Pair addAnywhere() {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return add();
+            } catch (MailException failure) {
+                if (attempt == ATTEMPTS) {
+                    throw failure;
+                }
             }
         }
-        known = Map.copyOf(found);
     }
 
     private Pair add() {
@@ -142,9 +168,8 @@ final class GrantKeys {
                         Octets.wrap(seed));
         records.addKey(key);
         Pair added = decode(key);
-        Map<UUID, Pair> more = new HashMap<>(known);
-        more.put(key.id(), added);
-        known = Map.copyOf(more);
+        known.put(key.id(), added);
+        own = Optional.of(added);
         return added;
     }
 

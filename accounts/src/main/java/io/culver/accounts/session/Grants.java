@@ -198,15 +198,15 @@ public final class Grants {
         sessionEnds.add(new SessionEnd(account, credential, Instant.ofEpochMilli(clock.millis())));
     }
 
-    /** Deletes what is stored about the end of logins whose grants are no longer valid. */
+    /** Deletes the keys of grants that are no longer valid, and the records of their ends. */
     public void deleteOldRecords() {
-        try {
-            records.deleteSessionEnds(clock.instant().minus(GrantKeys.AGE));
-        } catch (MailException e) {
-            log.atDebug()
-                    .setCause(e)
-                    .log("Ends of old sessions not deleted; a later round retries");
-        }
+        keys.deleteOld();
+        records.deleteSessionEnds(clock.instant().minus(GrantKeys.AGE));
+    }
+
+    /** Signs with a new key from now on, if the store cannot return the present one. */
+    public void checkKey() {
+        keys.checkOwn();
     }
 
     /**

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -70,6 +71,11 @@ public final class SealedGrantKeys implements GrantRecords {
                 key.created().minus(BACKDATING),
                 key.publicKey(),
                 keys.seal(key.privateKey(), place(key)));
+    }
+
+    @Override
+    public Optional<GrantKey> findKey(UUID id) {
+        return records.findKey(id).map(it -> isSealed(it) ? open(it) : it);
     }
 
     @Override

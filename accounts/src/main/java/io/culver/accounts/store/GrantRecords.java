@@ -3,6 +3,7 @@ package io.culver.accounts.store;
 import io.culver.model.AccountId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -13,7 +14,11 @@ import java.util.UUID;
 public interface GrantRecords {
     void addKey(GrantKey key);
 
-    /** All keys, in no particular order. */
+    default Optional<GrantKey> findKey(UUID id) {
+        return keys().stream().filter(it -> it.id().equals(id)).findAny();
+    }
+
+    /** All keys, in no particular order. Scans, and so is only for rounds. */
     List<GrantKey> keys();
 
     /** Deletes a key. No effect if it does not exist. */

@@ -6,6 +6,7 @@ import io.culver.accounts.store.SessionEnd;
 import io.culver.model.AccountId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -22,6 +23,11 @@ final class CassandraGrantRecords implements GrantRecords {
     @Override
     public void addKey(GrantKey key) {
         keys.insert(key);
+    }
+
+    @Override
+    public Optional<GrantKey> findKey(UUID id) {
+        return keys.find(id);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.culver.accounts.store.GrantKey;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Table {@code grant_key}: the few keys that sign grants. */
@@ -28,12 +29,14 @@ final class GrantKeyTable {
     private final PreparedStatement insert;
     private final PreparedStatement delete;
     private final PreparedStatement list;
+    private final PreparedStatement find;
 
     GrantKeyTable(CqlClient client) {
         this.client = client;
         insert = client.prepare(INSERT);
         delete = client.prepare(DELETE);
         list = client.prepare(LIST);
+        find = client.prepare(LIST + " WHERE key_id = :id");
     }
 
     void insert(GrantKey key) {
@@ -48,6 +51,11 @@ final class GrantKeyTable {
 
     void delete(UUID id) {
         client.row(delete.bind().setUuid("id", id).setIdempotent(true));
+    }
+
+    Optional<GrantKey> find(UUID id) {
+        return client.row(find.bind().setUuid("id", id).setIdempotent(true))
+                .map(GrantKeyTable::key);
     }
 
     List<GrantKey> list() {
