@@ -15,7 +15,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -160,7 +159,9 @@ public final class AccountDeletion {
      */
     public void awaitEarlier(LoginName login) {
         if (deletedNames.contains(login)) {
-            intents.find(login).ifPresent(intents::await);
+            directory
+                    .findDeletions(List.of(login))
+                    .forEach(it -> intents.find(it.entry().account()).ifPresent(intents::await));
         }
     }
 
@@ -320,13 +321,8 @@ public final class AccountDeletion {
 
     private Optional<DirectoryEntry> lastDeleted(LoginName login) {
         List<LoginName> spellings = login.spellings();
-        List<Deletion> deletions = new ArrayList<>();
-        directory.forEachDeletion(it -> {
-            if (spellings.contains(it.entry().login()) && isRestorable(it)) {
-                deletions.add(it);
-            }
-        });
-        return deletions.stream()
+        return directory.findDeletions(spellings).stream()
+                .filter(it -> spellings.contains(it.entry().login()) && isRestorable(it))
                 .max(
                         comparing((Deletion it) -> it.entry().login().equals(login))
                                 .thenComparing(Deletion::time))

@@ -2,10 +2,9 @@ package io.culver.accounts.directory;
 
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -38,19 +37,14 @@ final class DeletedNames {
 
     /**
      * Whether a deleted account had one of these names. One read if it had. Otherwise the deletions
-     * within their retention are scanned, as versions up to 0.2 recorded no names.
+     * within their retention are looked up, as versions up to 0.2 recorded no names.
      */
     boolean containsAny(List<LoginName> names) {
         if (isRecorded(names)) {
             return true;
         }
-        List<DirectoryEntry> found = new ArrayList<>();
-        directory.forEachDeletion(it -> {
-            if (!Collections.disjoint(it.entry().names(), names)) {
-                found.add(it.entry());
-            }
-        });
-        found.forEach(this::add);
+        List<Deletion> found = directory.findDeletions(names);
+        found.forEach(it -> add(it.entry()));
         return !found.isEmpty();
     }
 }

@@ -7,7 +7,9 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -100,6 +102,11 @@ public final class EquivalentNames implements AccountDirectory {
     @Override
     public Optional<Deletion> findDeletion(AccountId account) {
         return all.findDeletion(account);
+    }
+
+    @Override
+    public List<Deletion> findDeletions(Collection<LoginName> wanted) {
+        return all.findDeletions(wanted);
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -81,6 +83,11 @@ public record RecordingDirectory(AccountDirectory all, LoginsByAccountId names)
     @Override
     public Optional<Deletion> findDeletion(AccountId account) {
         return all.findDeletion(account);
+    }
+
+    @Override
+    public List<Deletion> findDeletions(Collection<LoginName> wanted) {
+        return all.findDeletions(wanted);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.culver.model.MailException;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -253,6 +254,11 @@ final class LimitedDirectory implements AccountDirectory {
     @Override
     public Optional<Deletion> findDeletion(AccountId account) {
         return all.findDeletion(account);
+    }
+
+    @Override
+    public List<Deletion> findDeletions(Collection<LoginName> wanted) {
+        return all.findDeletions(wanted);
     }
 
     @Override

@@ -43,6 +43,14 @@ record IntentRows(Registry registry) {
         return all;
     }
 
+    List<Stored> listIfReadable(DirectorySlice slice) {
+        try {
+            return list(slice);
+        } catch (MailException _) {
+            return List.of();
+        }
+    }
+
     /** Returns false if the stored intent is no longer the expected one. */
     boolean swap(Optional<Stored> expected, Intent next) {
         Octets value = IntentCodec.encode(next);

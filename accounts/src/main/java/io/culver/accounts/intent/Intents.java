@@ -86,10 +86,13 @@ public final class Intents {
                 .filter(it -> it.kind() != Intent.Kind.NONE);
     }
 
-    /** The same for an account that the directory does not have. This makes 1,024 reads. */
+    /**
+     * The same for an account that the directory does not have. This makes 1,024 reads, and skips
+     * those that fail.
+     */
     public Optional<Intent> find(LoginName name) {
         return DirectorySlice.ALL.stream()
-                .gather(Gatherers.mapConcurrent(DomainLimits.AT_ONCE, rows::list))
+                .gather(Gatherers.mapConcurrent(DomainLimits.AT_ONCE, rows::listIfReadable))
                 .flatMap(List::stream)
                 .map(IntentRows.Stored::intent)
                 .filter(it -> it.names().contains(name))

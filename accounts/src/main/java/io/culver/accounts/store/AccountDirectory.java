@@ -5,6 +5,9 @@ import io.culver.model.LoginName;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,6 +124,20 @@ public interface AccountDirectory {
     void forgetDeletion(AccountId account);
 
     Optional<Deletion> findDeletion(AccountId account);
+
+    /**
+     * The records of the accounts that had one of these names or aliases, as they are written.
+     * Cassandra has an index for that.
+     */
+    default List<Deletion> findDeletions(Collection<LoginName> names) {
+        List<Deletion> found = new ArrayList<>();
+        forEachDeletion(it -> {
+            if (!Collections.disjoint(it.entry().names(), names)) {
+                found.add(it);
+            }
+        });
+        return found;
+    }
 
     /** Stores the record of an account that has no name here, in place of one with another time. */
     void putDeletion(Deletion deletion);

@@ -141,6 +141,15 @@ public final class AccountSections {
                             Fate.Pack.STAYS,
                             Erasure.byTopic("at the operation's end")));
 
+    public static final Section DELETED_AS =
+            new Section(
+                    "deleted-as ID",
+                    "id of an account",
+                    "none: on Cassandra, the index of deleted accounts; `ID` is a digest of a name",
+                    new Bound("the deleted accounts that had one name", "those that were removed"),
+                    Fate.ofInstallation(
+                            DERIVED, Erasure.byTopic("with the record of the deletion")));
+
     public static final List<Section> ALL =
             List.of(
                     DOMAINS,
@@ -157,7 +166,8 @@ public final class AccountSections {
                     CHANGES,
                     NAMES_IN_USE,
                     NAMES,
-                    INTENTS);
+                    INTENTS,
+                    DELETED_AS);
 
     private AccountSections() {}
 }

@@ -9,6 +9,7 @@ import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.api.ListIndex;
 import io.culver.node.api.Suspension;
@@ -41,7 +42,9 @@ public final class Administrators {
 
     Administrators(Registry registry, Peers peers, Clock clock, RandomGenerator random) {
         this.registry = registry;
-        this.index = new ListIndex("administrator-index", registry, peers, this::fillIndex);
+        this.index =
+                new ListIndex(
+                        "administrator-index", Release.V0_4, registry, peers, this::fillIndex);
         this.rows = new Table<>(registry, AccessSections.ADMINISTRATORS.at(), Administrator.class);
         this.links = new Table<>(registry, AccessSections.LINKED_ACCOUNTS.at(), Link.class);
         this.clock = clock;

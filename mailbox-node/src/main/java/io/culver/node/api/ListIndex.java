@@ -12,14 +12,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Keeps the index of a list complete. Nodes before 0.4 write only the list, so the index is not
- * used beside them, and is filled again after each start. Thread-safe.
+ * Keeps the index of a list complete. Earlier nodes write only the list, so the index is not used
+ * beside them, and is filled again after each start. Thread-safe.
  */
 public final class ListIndex {
     private static final Duration PERIOD = Duration.ofSeconds(20);
 
     private final Registry registry;
     private final Peers peers;
+    private final Release since;
     private final Registry.Row complete;
     private final Consumer<Runnable> filling;
     private boolean isFilled;
@@ -27,11 +28,18 @@ public final class ListIndex {
     /**
      * Reads nothing yet.
      *
+     * @param since the first release that writes the index
      * @param filling adds what the index lacks, and calls its argument between steps
      */
-    public ListIndex(String name, Registry registry, Peers peers, Consumer<Runnable> filling) {
+    public ListIndex(
+            String name,
+            Release since,
+            Registry registry,
+            Peers peers,
+            Consumer<Runnable> filling) {
         this.registry = registry;
         this.peers = peers;
+        this.since = since;
         this.filling = filling;
         complete =
                 new Registry.Row(CoreSections.STORE.at().text(), name, Octets.wrap(new byte[] {1}));
@@ -39,7 +47,7 @@ public final class ListIndex {
 
     /** If not, callers read the whole list. */
     public boolean isComplete() {
-        return peers.before(Release.V0_4).isEmpty() && isMarked();
+        return peers.before(since).isEmpty() && isMarked();
     }
 
     private boolean isMarked() {
@@ -51,7 +59,7 @@ public final class ListIndex {
     }
 
     private void pass(Pass pass) {
-        Optional<Peers.Node> earlier = peers.before(Release.V0_4);
+        Optional<Peers.Node> earlier = peers.before(since);
         if (earlier.flatMap(Peers.Node::release).isPresent()) {
             isFilled = false;
             if (isMarked()) {

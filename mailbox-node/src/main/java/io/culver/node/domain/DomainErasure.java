@@ -119,7 +119,7 @@ public record DomainErasure(
                 .isPresent();
     }
 
-    /** Reads all deletions, as {@code account undelete} does. */
+    /** Reads all deletions. */
     private List<LoginName> restorable(DomainName domain) {
         List<LoginName> found = new ArrayList<>();
         domains.directory()

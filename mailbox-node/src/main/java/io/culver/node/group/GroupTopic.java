@@ -3,6 +3,7 @@ package io.culver.node.group;
 import io.culver.accounts.hosting.GroupAddresses;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.round.Round;
+import io.culver.model.Release;
 import io.culver.node.access.Access;
 import io.culver.node.api.Commands;
 import io.culver.node.api.ListIndex;
@@ -35,6 +36,7 @@ public record GroupTopic(Access access, GroupAddresses addresses, ListIndex inde
                 core.accounts().caches().addresses(),
                 new ListIndex(
                         "group-index",
+                        Release.V0_4,
                         core.accounts().store().registry(),
                         core.node().peers(),
                         core.accounts().accounts().groups()::fillIndex));

@@ -32,7 +32,7 @@ import java.util.function.Function;
  */
 record NamedAccounts(
         AccountDirectory directory, NameForms forms, Accounts accounts, VisibleMatters matters) {
-    /** Scans the records of deletions once. Fails as {@link NameChoice#choose}. */
+    /** Fails as {@link NameChoice#choose}. */
     Map<AccountId, LoginName> find(MatterName matter, List<LoginName> names, List<String> ids) {
         // The living go first, so that an account which is being deleted is found at least once.
         Map<LoginName, DirectoryEntry> living = new HashMap<>();
@@ -44,12 +44,7 @@ record NamedAccounts(
                     .ifPresent(it -> living.put(name, it));
             wanted.addAll(forms.of(name));
         }
-        List<Deletion> deleted = new ArrayList<>();
-        directory.forEachDeletion(it -> {
-            if (!Collections.disjoint(wanted, it.entry().names())) {
-                deleted.add(it);
-            }
-        });
+        List<Deletion> deleted = new ArrayList<>(directory.findDeletions(wanted));
         deleted.removeIf(it -> !isKnown(matter, it));
         String unknown =
                 "no account" + matter.domain().map(it -> " of " + it).orElse("") + " has the name";

@@ -2,18 +2,25 @@ package io.culver.node.listing;
 
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DeletionIndex;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.round.Round;
+import io.culver.model.Release;
 import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.access.Administrators;
 import io.culver.node.api.Commands;
+import io.culver.node.api.ListIndex;
 import io.culver.node.api.Topic;
 import io.culver.node.walk.NodeJobs;
+import io.culver.storage.StoreLayout;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Lists of accounts. */
 public record ListingTopic(
@@ -24,7 +31,8 @@ public record ListingTopic(
         Administrators administrators,
         NearlyFull nearlyFull,
         People people,
-        AccountIds ids)
+        AccountIds ids,
+        @Override List<Round> rounds)
         implements Topic {
     public static final Commands<ListingTopic> COMMANDS =
             new Commands<>(
@@ -49,7 +57,26 @@ public record ListingTopic(
                 access.administrators(),
                 new NearlyFull(core.mail().owners(), jobs),
                 people,
-                new AccountIds(core.accounts().names(), registry, access.access(), core.threads()));
+                new AccountIds(core.accounts().names(), registry, access.access(), core.threads()),
+                indexing(core));
+    }
+
+    /** Only Cassandra has an index of deleted accounts. */
+    private static List<Round> indexing(MailboxService core) {
+        if (core.mail().store().layout().get().kind() != StoreLayout.Kind.CASSANDRA) {
+            return List.of();
+        }
+        AccountStore store = core.accounts().store();
+        Consumer<Runnable> filling =
+                between -> new DeletionIndex(store.registry()).fill(store.directory(), between);
+        return List.of(
+                new ListIndex(
+                                DeletionIndex.COMPLETE,
+                                Release.V0_6,
+                                store.registry(),
+                                core.node().peers(),
+                                filling)
+                        .round());
     }
 
     @Override

@@ -17,7 +17,7 @@ public final class CoreSections {
                     "store",
                     "a fact",
                     "whether it is a copy, and sweeps; its last backup and restore; which indexes are complete",
-                    Bound.readByName("7"),
+                    Bound.readByName("8"),
                     Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
 
     public static final Section MOVED =

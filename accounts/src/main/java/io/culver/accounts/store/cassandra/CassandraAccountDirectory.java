@@ -6,6 +6,7 @@ import static com.datastax.oss.driver.api.core.ConsistencyLevel.LOCAL_SERIAL;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Deletion;
+import io.culver.accounts.store.DeletionIndex;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.cassandra.AccountNameTable.Claim;
@@ -15,6 +16,8 @@ import io.culver.model.LoginName;
 import io.culver.storage.WritePermit;
 import io.culver.storage.cassandra.CasOutcome;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +37,14 @@ final class CassandraAccountDirectory implements AccountDirectory {
     private final LoginTable accounts;
     private final AccountNameTable names;
     private final DeletedAccountTable deletions;
+    private final DeletionIndex index;
 
     CassandraAccountDirectory(
-            LoginTable accounts, AccountNameTable names, DeletedAccountTable deletions) {
+            LoginTable accounts,
+            AccountNameTable names,
+            DeletedAccountTable deletions,
+            DeletionIndex index) {
+        this.index = index;
         this.accounts = accounts;
         this.names = names;
         this.deletions = deletions;
@@ -163,7 +171,7 @@ final class CassandraAccountDirectory implements AccountDirectory {
         }
         List<Claim> claims = claims(row.get(), row.get().entry().names());
         var deletion = new Deletion(row.get().entry(), time);
-        deletions.write(deletion);
+        putDeletion(deletion);
         CasOutcome outcome = accounts.delete(row.get());
         if (outcome == CasOutcome.APPLIED || outcome == CasOutcome.UNKNOWN) {
             keepRecord(deletion);
@@ -181,7 +189,7 @@ final class CassandraAccountDirectory implements AccountDirectory {
      */
     private void keepRecord(Deletion deletion) {
         if (deletions.find(deletion.entry().account()).isEmpty()) {
-            WritePermit.NONE.run(() -> deletions.write(deletion));
+            WritePermit.NONE.run(() -> putDeletion(deletion));
         }
     }
 
@@ -228,6 +236,7 @@ final class CassandraAccountDirectory implements AccountDirectory {
 
     @Override
     public void forgetDeletion(AccountId account) {
+        deletions.find(account).ifPresent(it -> index.remove(account, it.entry().names()));
         deletions.delete(account);
     }
 
@@ -238,6 +247,24 @@ final class CassandraAccountDirectory implements AccountDirectory {
 
     @Override
     public void putDeletion(Deletion deletion) {
+        AccountId account = deletion.entry().account();
+        Optional<Deletion> before = deletions.find(account);
+        index.add(deletion.entry());
+        before.ifPresent(
+                it -> index.remove(account, without(it.entry().names(), deletion.entry().names())));
         deletions.write(deletion);
+    }
+
+    @Override
+    public List<Deletion> findDeletions(Collection<LoginName> wanted) {
+        if (!index.isComplete()) {
+            return AccountDirectory.super.findDeletions(wanted);
+        }
+        return wanted.stream()
+                .flatMap(index::accounts)
+                .distinct()
+                .flatMap(it -> deletions.find(it).stream())
+                .filter(it -> !Collections.disjoint(it.entry().names(), wanted))
+                .toList();
     }
 }

@@ -102,14 +102,10 @@ public record SiteErasure(StandbyNode node, boolean knowsOfHolds) {
     }
 
     private Deletion choose(LoginName login, Optional<String> id) {
-        List<Deletion> found = new ArrayList<>();
-        directory()
-                .forEachDeletion(it -> {
-                    if (login.spellings().contains(it.entry().login())
-                            && node.here().entry(it.entry().account()).isEmpty()) {
-                        found.add(it);
-                    }
-                });
+        List<Deletion> found = new ArrayList<>(directory().findDeletions(login.spellings()));
+        found.removeIf(it ->
+                !login.spellings().contains(it.entry().login())
+                        || node.here().entry(it.entry().account()).isPresent());
         found.removeIf(it -> deletions().findLive(it).isPresent());
         found.removeIf(it -> !knowsOfHolds && it.isErased() && isUnderHold(it));
         if (found.isEmpty()) {

@@ -18,6 +18,7 @@ import io.culver.node.site.link.RecordKey;
 import io.culver.storage.catalogue.Catalogue;
 import io.culver.storage.catalogue.Fate;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,6 +111,11 @@ final class GuardedAccounts {
         @Override
         public Optional<Deletion> findDeletion(AccountId account) {
             return all.findDeletion(account);
+        }
+
+        @Override
+        public List<Deletion> findDeletions(Collection<LoginName> wanted) {
+            return all.findDeletions(wanted);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.culver.node.transfer.move;
 
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.owner.AccountOwners;
@@ -20,13 +21,13 @@ public record PastAccount(DirectoryEntry entry, AccountState state) {
     public static PastAccount find(
             AccountDirectory directory, AccountOwners owners, LoginName login, Instant time) {
         List<DirectoryEntry> candidates = new ArrayList<>(directory.find(login).stream().toList());
-        directory.forEachDeletion(it -> {
+        for (Deletion it : directory.findDeletions(login.spellings())) {
             if (login.spellings().contains(it.entry().login())
                     && !it.time().isBefore(time)
                     && owners.retention().isWithin(it.entry().account(), it.time())) {
                 candidates.add(it.entry());
             }
-        });
+        }
         var refusal =
                 new MailException(
                         MailError.NO_SUCH_ACCOUNT,
