@@ -4,6 +4,7 @@ import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
+import io.culver.model.MailException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -47,9 +48,21 @@ public final class SharedWithAnyone implements SharingRecords {
         if (before.isValidAt(now)) {
             return before.owners;
         }
-        List<Owner> owners = List.copyOf(stored.owners(users, limit));
+        List<Owner> owners = readOrKeep(before);
         cached.compareAndSet(before, new Cached(owners, now));
         return owners;
+    }
+
+    /** One partition must not fail the LIST of all users. */
+    private List<Owner> readOrKeep(Cached before) {
+        try {
+            return List.copyOf(stored.owners(List.of(ANYONE), AccountLimits.SHARING_ACCOUNTS));
+        } catch (MailException failure) {
+            if (before.read.equals(Instant.MIN)) {
+                throw failure;
+            }
+            return before.owners;
+        }
     }
 
     @Override

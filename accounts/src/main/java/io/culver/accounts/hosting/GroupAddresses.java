@@ -1,7 +1,7 @@
 package io.culver.accounts.hosting;
 
-import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.directory.NewNames;
 import io.culver.accounts.limits.DomainLimits;
@@ -33,7 +33,7 @@ public final class GroupAddresses {
     private volatile Optional<Known> known = Optional.empty();
 
     /** The addresses that were read since a change. */
-    private record Known(long count, Cache<DomainName, Set<String>> byDomain) {}
+    private record Known(long count, LoadingCache<DomainName, Set<String>> byDomain) {}
 
     public GroupAddresses(Registry registry, NameForms forms, Clock clock) {
         this.registry = registry;
@@ -62,8 +62,7 @@ public final class GroupAddresses {
             check();
         }
         Known now = known.orElseThrow();
-        return now.count > 0
-                && now.byDomain.get(domainOf(address), this::in).contains(address.value());
+        return now.count > 0 && now.byDomain.get(domainOf(address)).contains(address.value());
     }
 
     private Set<String> in(DomainName domain) {
@@ -166,14 +165,14 @@ public final class GroupAddresses {
         known = Optional.of(new Known(changes.read(), newCache()));
     }
 
-    private Cache<DomainName, Set<String>> newCache() {
+    private LoadingCache<DomainName, Set<String>> newCache() {
         return Caffeine.newBuilder()
                 .maximumWeight(GroupLimits.CACHED)
                 .<DomainName, Set<String>>weigher((_, addresses) -> 1 + addresses.size())
-                .expireAfterWrite(DomainLimits.UNANNOUNCED)
+                .refreshAfterWrite(DomainLimits.UNANNOUNCED)
                 .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
                 .executor(Runnable::run)
-                .build();
+                .build(new LastKnown<>(this::in));
     }
 
     /** With its domain, in Unicode. Empty if it has none. */

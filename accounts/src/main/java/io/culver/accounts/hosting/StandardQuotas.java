@@ -2,6 +2,7 @@ package io.culver.accounts.hosting;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.Registry;
@@ -49,7 +50,7 @@ public final class StandardQuotas {
     private record Caches(
             long generation,
             Cache<AccountId, Map<QuotaResource, QuotaSetting>> accounts,
-            Cache<DomainName, Optional<Standard>> domains) {}
+            LoadingCache<DomainName, Optional<Standard>> domains) {}
 
     private record Standard(long firstCount, Map<QuotaResource, QuotaSetting> quota) {}
 
@@ -69,7 +70,7 @@ public final class StandardQuotas {
         for (var membership : rows.memberships(account).entrySet()) {
             Optional<Standard> standard =
                     now.domains
-                            .get(membership.getKey(), this::read)
+                            .get(membership.getKey())
                             .filter(it -> it.firstCount <= membership.getValue().count());
             if (standard.isPresent()) {
                 return standard.get().quota;
@@ -100,16 +101,22 @@ public final class StandardQuotas {
     private void enter(long generation) {
         caches.updateAndGet(known ->
                 known.filter(it -> it.generation >= generation)
-                        .or(() -> Optional.of(new Caches(generation, newCache(), newCache()))));
+                        .or(() -> Optional.of(newCaches(generation))));
     }
 
-    private <K, V> Cache<K, V> newCache() {
+    private Caches newCaches(long generation) {
+        return new Caches(
+                generation,
+                cache().expireAfterWrite(DomainLimits.QUOTA_CACHED).build(),
+                cache().refreshAfterWrite(DomainLimits.QUOTA_CACHED)
+                        .build(new LastKnown<DomainName, Optional<Standard>>(this::read)));
+    }
+
+    private Caffeine<Object, Object> cache() {
         return Caffeine.newBuilder()
                 .maximumSize(DomainLimits.CACHED_QUOTAS)
-                .expireAfterWrite(DomainLimits.QUOTA_CACHED)
                 .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
-                .executor(Runnable::run)
-                .build();
+                .executor(Runnable::run);
     }
 
     /** Makes this node read the domain of an account again. */

@@ -165,7 +165,7 @@ public final class Feeds implements LogReceiver, AutoCloseable {
 
     @Override
     public Ended beforeCommit(AccountId account, List<Decided> entries) {
-        if (known.common().isEmpty() && !known.hasDomains()) {
+        if (known.commonOrLastKnown().isEmpty() && !known.hasDomains()) {
             return (_, _) -> {};
         }
         List<Feed> expecting =
@@ -215,7 +215,7 @@ public final class Feeds implements LogReceiver, AutoCloseable {
     }
 
     private List<Feed> wanting(AccountId account, Set<EventKind> kinds) {
-        List<Feed> common = known.common();
+        List<Feed> common = known.commonOrLastKnown();
         boolean needsDomain =
                 known.hasDomains()
                         || common.stream()
@@ -225,7 +225,7 @@ public final class Feeds implements LogReceiver, AutoCloseable {
         Set<DomainName> domains = needsDomain ? node.names().domainsOf(account) : Set.of();
         return Stream.concat(
                         common.stream(),
-                        domains.stream().flatMap(it -> known.ofDomain(it).stream()))
+                        domains.stream().flatMap(it -> known.ofDomainOrLastKnown(it).stream()))
                 .filter(it ->
                         it.wantsAny(kinds)
                                 && it.receiver()

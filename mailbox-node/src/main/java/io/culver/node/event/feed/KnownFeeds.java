@@ -1,6 +1,7 @@
 package io.culver.node.event.feed;
 
 import io.culver.model.DomainName;
+import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.event.domain.AccountPositions;
 import io.culver.node.event.domain.EventReceiver;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -42,9 +44,39 @@ final class KnownFeeds {
         private volatile Known known =
                 new Known(List.of(), new Begin(Instant.EPOCH, 0), Optional.empty());
 
+        private volatile Instant failed = Instant.EPOCH;
+
+        /** After a failure, commits do not queue up for further reads for a while. */
+        List<Feed> orLastKnown(Supplier<List<Feed>> read) {
+            boolean isUsable =
+                    known.begun.expiries == expiries.get()
+                            && !known.begun.time.equals(Instant.EPOCH);
+            if (isUsable
+                    && Duration.between(failed, node.clock().instant())
+                                    .abs()
+                                    .compareTo(EventLimits.BETWEEN_READS)
+                            < 0) {
+                return known.feeds;
+            }
+            try {
+                return read.get();
+            } catch (MailException failure) {
+                if (!isUsable || !failure.isTemporary()) {
+                    throw failure;
+                }
+                failed = node.clock().instant();
+                return known.feeds;
+            }
+        }
+
         boolean isOlderThan(Duration age) {
             return Duration.between(known.begun.time, node.clock().instant()).abs().compareTo(age)
                     >= 0;
+        }
+
+        boolean isUnused() {
+            Duration time = EventLimits.DOMAIN_KEPT.multipliedBy(2);
+            return isOlderThan(time) && failed.plus(time).isBefore(node.clock().instant());
         }
 
         boolean needsReading(Duration kept) {
@@ -104,12 +136,7 @@ final class KnownFeeds {
             } else {
                 domains.computeIfPresent(
                         domain,
-                        (_, it) ->
-                                it.known.generation.isPresent()
-                                                && it.isOlderThan(
-                                                        EventLimits.DOMAIN_KEPT.multipliedBy(2))
-                                        ? null
-                                        : it);
+                        (_, it) -> it.known.generation.isPresent() && it.isUnused() ? null : it);
             }
         });
     }
@@ -141,6 +168,16 @@ final class KnownFeeds {
             }
         }
         return common.known.feeds;
+    }
+
+    /** As {@link #common}, for a commit, which must not fail in all accounts for one row. */
+    List<Feed> commonOrLastKnown() {
+        return common.orLastKnown(this::common);
+    }
+
+    List<Feed> ofDomainOrLastKnown(DomainName domain) {
+        Group group = domains.get(domain);
+        return group == null ? ofDomain(domain) : group.orLastKnown(() -> ofDomain(domain));
     }
 
     /** Whether domains may have further receivers, as of the last call of {@link #common}. */
