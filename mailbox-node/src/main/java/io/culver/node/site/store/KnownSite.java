@@ -22,17 +22,28 @@ public final class KnownSite {
     private static final Logger log = LoggerFactory.getLogger(KnownSite.class);
     private static final String NAME = "role";
 
-    private record Read(Site site, long millis, long nanos, boolean isDoubtful) {}
+    private record Read(
+            Site site, long millis, long nanos, boolean isDoubtful, Optional<Long> notice) {}
 
     private final Table<Site> table;
+    private final RoleNotices notices;
     private final LogPositions positions;
     private final Clock clock;
     private final boolean isOnlyNode;
     private final List<Consumer<Site>> listeners = new CopyOnWriteArrayList<>();
-    private volatile Read last = new Read(Site.ALONE, 0, 0, true);
+    private volatile Read last = new Read(Site.ALONE, 0, 0, true, Optional.empty());
 
-    KnownSite(Table<Site> table, LogPositions positions, Clock clock, boolean isOnlyNode) {
+    /** What the {@link RoleNotices} have last confirmed. */
+    private volatile Optional<Read> kept = Optional.empty();
+
+    KnownSite(
+            Table<Site> table,
+            RoleNotices notices,
+            LogPositions positions,
+            Clock clock,
+            boolean isOnlyNode) {
         this.table = table;
+        this.notices = notices;
         this.positions = positions;
         this.clock = clock;
         this.isOnlyNode = isOnlyNode;
@@ -51,7 +62,27 @@ public final class KnownSite {
     /** As it was at most {@link SiteLimits#ROLE_KEPT} ago. */
     public Site recent() {
         Read it = last;
-        return isRecent(it) ? it.site : read();
+        return isRecent(it) || isConfirmed(it) ? it.site : readOrKeep(it);
+    }
+
+    /** Each commit needs the role, so its one row must not stop them all. */
+    private Site readOrKeep(Read before) {
+        try {
+            return read();
+        } catch (MailException failure) {
+            var confirmed =
+                    new Read(before.site, clock.millis(), System.nanoTime(), false, before.notice);
+            if (!failure.isTemporary() || before.notice.filter(notices::isLast).isEmpty()) {
+                throw failure;
+            }
+            kept = Optional.of(confirmed);
+            return confirmed.site;
+        }
+    }
+
+    private boolean isConfirmed(Read read) {
+        return !read.isDoubtful
+                && kept.filter(it -> it.site.equals(read.site) && isRecent(it)).isPresent();
     }
 
     /**
@@ -71,9 +102,10 @@ public final class KnownSite {
     }
 
     private Site read() {
+        Optional<Long> notice = isOnlyNode ? Optional.empty() : notices.earlier();
         long millis = clock.millis();
         long nanos = System.nanoTime();
-        return publish(new Read(stored(), millis, nanos, false));
+        return publish(new Read(stored(), millis, nanos, false, notice));
     }
 
     /** A damaged file must not stop a store that never had this row. */
@@ -119,12 +151,13 @@ public final class KnownSite {
     }
 
     private synchronized void doubt() {
-        last = new Read(last.site, clock.millis(), System.nanoTime(), true);
+        last = new Read(last.site, clock.millis(), System.nanoTime(), true, Optional.empty());
     }
 
     /** Returns once no node can act on what the row was before the call. */
     public void awaitNotice(Pause pause) {
         if (!isOnlyNode) {
+            notices.give();
             Step.pause(0, () -> pause.forAbout(SiteLimits.ROLE_KEPT.plusSeconds(1)));
         }
     }

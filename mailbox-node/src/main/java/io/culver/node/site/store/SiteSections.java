@@ -20,6 +20,13 @@ public final class SiteSections {
                     Bound.readByName("5"),
                     Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
 
+    static final Section NOTICE =
+            new Section(
+                    "site-notice",
+                    "`last`",
+                    "a number that rises before nodes must know a new role",
+                    Bound.readByName("1"),
+                    Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
     static final Section SUSPENSION =
             new Section(
                     "site-suspension",
@@ -89,7 +96,17 @@ public final class SiteSections {
                     Fate.ofInstallation(LOCAL, Erasure.byTopic("in the next pass")));
 
     public static final List<Section> ALL =
-            List.of(SITE, SUSPENSION, PASSES, LEFT_OUT, USED, RESCUED, LATER, RESCUE, CHANGED_KEYS);
+            List.of(
+                    SITE,
+                    NOTICE,
+                    SUSPENSION,
+                    PASSES,
+                    LEFT_OUT,
+                    USED,
+                    RESCUED,
+                    LATER,
+                    RESCUE,
+                    CHANGED_KEYS);
 
     private SiteSections() {}
 }

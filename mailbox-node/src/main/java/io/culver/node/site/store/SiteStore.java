@@ -49,7 +49,13 @@ public final class SiteStore {
         boolean isOnlyNode =
                 node.peers().equals(Peers.NONE)
                         && plain.layout().get().kind() != StoreLayout.Kind.CASSANDRA;
-        site = new KnownSite(rows.sites(), plain.positions(), node.clock(), isOnlyNode);
+        site =
+                new KnownSite(
+                        rows.sites(),
+                        new RoleNotices(accounts.registry(), node.peers(), node.clock()),
+                        plain.positions(),
+                        node.clock(),
+                        isOnlyNode);
         suspension = new StoredSuspension(accounts.registry(), site, node.random());
         formers = new FormerPrimaries(rows, site, node.clock());
         changes = new ChangeList(plain.positions(), accounts.registry(), node.random());
