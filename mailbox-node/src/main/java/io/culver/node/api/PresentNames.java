@@ -1,10 +1,13 @@
 package io.culver.node.api;
 
+import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.login.PastNames;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Follows accounts through their renamings. */
 public final class PresentNames {
@@ -19,12 +22,7 @@ public final class PresentNames {
     public static Map<AccountId, LoginName> of(
             Map<AccountId, LoginName> known, AccountDirectory directory) {
         Map<AccountId, LoginName> present = new HashMap<>(known);
-        present.entrySet()
-                .removeIf(it ->
-                        directory
-                                .find(it.getValue())
-                                .filter(entry -> entry.account().equals(it.getKey()))
-                                .isEmpty());
+        present.entrySet().removeIf(it -> !has(it.getKey(), it.getValue(), directory));
         if (present.size() < known.size()) {
             directory.forEach(it -> {
                 if (known.containsKey(it.account())) {
@@ -33,5 +31,29 @@ public final class PresentNames {
             });
         }
         return present;
+    }
+
+    /**
+     * The same, but without a scan if renames and deletions are recorded. Versions before 0.6 did
+     * not record each rename.
+     */
+    public static Map<AccountId, LoginName> of(
+            Map<AccountId, LoginName> known, AccountDirectory directory, LoginsByAccountId names) {
+        Map<AccountId, LoginName> likely = new HashMap<>(known);
+        known.forEach((account, name) -> {
+            if (!has(account, name, directory)) {
+                Optional<PastNames> recorded = names.find(account);
+                if (recorded.isPresent()) {
+                    likely.put(account, recorded.get().current());
+                } else if (directory.findDeletion(account).isPresent()) {
+                    likely.remove(account);
+                }
+            }
+        });
+        return of(likely, directory);
+    }
+
+    private static boolean has(AccountId account, LoginName name, AccountDirectory directory) {
+        return directory.find(name).filter(it -> it.account().equals(account)).isPresent();
     }
 }

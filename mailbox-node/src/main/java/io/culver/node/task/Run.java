@@ -172,7 +172,8 @@ final class Run implements Continuation {
     /** The caller may have lost rights since the start. */
     private void attempt() {
         Operation<?, ?> operation =
-                TaskArguments.following(claimed.work(), node.dispatcher(), node.directory());
+                TaskArguments.following(
+                        claimed.work(), node.dispatcher(), node.directory(), node.names());
         Caller caller =
                 node.callers()
                         .byKey(claimed.work().caller())

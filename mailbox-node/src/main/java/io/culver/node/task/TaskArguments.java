@@ -1,5 +1,6 @@
 package io.culver.node.task;
 
+import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -104,7 +105,10 @@ final class TaskArguments {
      * Fails with {@code NO_SUCH_ACCOUNT} if one is gone.
      */
     static Operation<?, ?> following(
-            TaskRow.Work work, OperationDispatcher dispatcher, AccountDirectory directory) {
+            TaskRow.Work work,
+            OperationDispatcher dispatcher,
+            AccountDirectory directory,
+            LoginsByAccountId names) {
         Operation<?, ?> operation = read(dispatcher, work);
         Map<LoginName, AccountId> ids = new HashMap<>();
         work.others().forEach(it -> ids.put(it.name(), new AccountId(UUID.fromString(it.id()))));
@@ -115,7 +119,7 @@ final class TaskArguments {
                                         it -> ids.put(name, new AccountId(UUID.fromString(it)))));
         Map<AccountId, LoginName> known = new HashMap<>();
         ids.forEach((name, id) -> known.put(id, name));
-        Map<AccountId, LoginName> present = PresentNames.of(known, directory);
+        Map<AccountId, LoginName> present = PresentNames.of(known, directory, names);
         if (present.size() < known.size()) {
             throw new MailException(MailError.NO_SUCH_ACCOUNT, "its account was deleted");
         }

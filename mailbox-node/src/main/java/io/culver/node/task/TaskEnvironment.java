@@ -1,5 +1,6 @@
 package io.culver.node.task;
 
+import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.node.access.Access;
@@ -18,6 +19,7 @@ import java.util.concurrent.Executor;
 record TaskEnvironment(
         OperationDispatcher dispatcher,
         AccountDirectory directory,
+        LoginsByAccountId names,
         Callers callers,
         Access access,
         StoredFiles files,

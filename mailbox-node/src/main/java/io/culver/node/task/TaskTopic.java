@@ -49,6 +49,7 @@ public record TaskTopic(
                 new TaskEnvironment(
                         dispatcher,
                         store.directory(),
+                        core.accounts().names(),
                         access.callers(),
                         access.access(),
                         files,
