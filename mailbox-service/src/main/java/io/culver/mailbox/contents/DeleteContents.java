@@ -1,7 +1,7 @@
 package io.culver.mailbox.contents;
 
+import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.codec.meta.ContentBlob;
-import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.ingest.SweptReplies;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -15,7 +15,9 @@ import io.culver.model.EmailId;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -66,13 +68,9 @@ public final class DeleteContents implements ContentDeleter {
         for (int from = 0; from < emails.size(); ) {
             MetaPage page = metas.get(account, emails.subList(from, emails.size()));
             beforeEach.accept(page);
-            for (var found : page.found().entrySet()) {
-                if (delete(account, found.getKey(), found.getValue())) {
-                    deleted++;
-                } else {
-                    logKept(account, found.getKey());
-                }
-            }
+            Set<EmailId> kept = deleteSound(account, page);
+            kept.forEach(it -> logKept(account, it));
+            deleted += page.found().size() - kept.size();
             from += page.covered();
         }
         return deleted;
@@ -99,12 +97,7 @@ public final class DeleteContents implements ContentDeleter {
         for (int from = 0; from < emails.size(); ) {
             MetaPage page = metas.get(account, emails.subList(from, emails.size()));
             Set<EmailId> damaged = new HashSet<>(page.damaged());
-            page.found()
-                    .forEach((email, meta) -> {
-                        if (!delete(account, email, meta)) {
-                            damaged.add(email);
-                        }
-                    });
+            damaged.addAll(deleteSound(account, page));
             damaged.forEach(email -> deleteDamaged(account, email));
             withoutMeta.removeAll(page.found().keySet());
             withoutMeta.removeAll(page.damaged());
@@ -126,17 +119,24 @@ public final class DeleteContents implements ContentDeleter {
         return !page.found().isEmpty() || !page.damaged().isEmpty();
     }
 
-    /** Returns false if the metadata cannot be decoded. */
-    private boolean delete(AccountId account, EmailId email, StoredMeta stored) {
-        MessageMeta meta;
-        try {
-            meta = stored.decode();
-        } catch (MailException _) {
-            return false;
+    /** Returns the contents that stay, as their metadata cannot be decoded. */
+    private Set<EmailId> deleteSound(AccountId account, MetaPage page) {
+        Map<EmailId, Blob> sound = new LinkedHashMap<>();
+        Set<EmailId> damaged = new HashSet<>();
+        page.found()
+                .forEach((email, stored) -> {
+                    try {
+                        MessageMeta meta = stored.decode();
+                        sound.put(email, new Blob(meta.blob(), meta.size()));
+                    } catch (MailException _) {
+                        damaged.add(email);
+                    }
+                });
+        if (!sound.isEmpty()) {
+            blobs.deleteOctets(account, sound);
+            metas.deleteAll(account, sound.keySet());
         }
-        blobs.delete(meta.blob(), chunks(meta.size()));
-        metas.delete(account, email);
-        return true;
+        return damaged;
     }
 
     private static int chunks(DataSize size) {

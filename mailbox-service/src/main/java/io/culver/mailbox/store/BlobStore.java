@@ -97,4 +97,10 @@ public interface BlobStore {
     default void deleteOctets(AccountId account, Map<EmailId, Blob> messages) {
         messages.values().forEach(it -> delete(it.id(), it.chunks()));
     }
+
+    /**
+     * Deletes only what is kept with the metas, of messages that have got chunks of their own.
+     * {@link #deleteOctets} looks in one place.
+     */
+    default void deleteBesideMetas(AccountId account, Collection<EmailId> messages) {}
 }

@@ -7,6 +7,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
 import io.culver.model.MetaPart;
 import io.culver.model.Octets;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +77,11 @@ public interface MessageStore {
 
     /** Deletes a meta, and what is kept with it; succeeds if it does not exist. */
     void delete(AccountId account, EmailId id);
+
+    /** The same for up to 1,000 metas, in as few writes as possible. */
+    default void deleteAll(AccountId account, Collection<EmailId> ids) {
+        ids.forEach(it -> delete(account, it));
+    }
 
     /**
      * Returns the sort keys of up to 1,000 ids, and maybe of others. {@link #put} stores them with

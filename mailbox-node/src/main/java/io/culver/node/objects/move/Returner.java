@@ -131,6 +131,9 @@ public final class Returner {
         List<Content> contents =
                 List.copyOf(Content.all(environment.store().messages(), account, wanted).values());
         Set<EmailId> damaged = write(account, contents);
+        rows.deleteBesideMetas(
+                account,
+                contents.stream().map(Content::email).filter(it -> !damaged.contains(it)).toList());
         damaged.addAll(withDamagedMeta(account, wanted, contents));
         metas.slimMetas().ifPresent(it -> damaged.addAll(makeWhole(it, account, parcel)));
         Set<EmailId> left = notInRows(account, contents);

@@ -11,6 +11,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
 import io.culver.model.MetaPart;
 import io.culver.model.Octets;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +61,11 @@ record ParcelMetas(MessageStore rows, WholeMetas parcels) implements MessageStor
     @Override
     public void delete(AccountId account, EmailId id) {
         rows.delete(account, id);
+    }
+
+    @Override
+    public void deleteAll(AccountId account, Collection<EmailId> ids) {
+        rows.deleteAll(account, ids);
     }
 
     @Override

@@ -149,4 +149,9 @@ final class CassandraBlobStore implements BlobStore {
         metas.deleteOctets(account, beside);
         table.deleteAll(others);
     }
+
+    @Override
+    public void deleteBesideMetas(AccountId account, Collection<EmailId> messages) {
+        metas.deleteOctets(account, metas.withOctets(account, messages));
+    }
 }

@@ -16,11 +16,14 @@ import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
 import io.culver.storage.cassandra.CqlClient;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Message metas in Cassandra. A meta is on a quorum when {@link #put} returns. */
 final class CassandraMessageStore implements MessageStore {
@@ -141,13 +144,29 @@ final class CassandraMessageStore implements MessageStore {
 
     @Override
     public void delete(AccountId account, EmailId id) {
-        recent.deleted(new Key(account, id));
-        client.row(
-                CqlClient.together(
-                        List.of(
-                                metas.deletion(account, id),
-                                slim.deletion(account, id),
-                                sortKeys.deletion(account, id))));
+        deleteAll(account, List.of(id));
+    }
+
+    /** One mutation for each partition. */
+    @Override
+    public void deleteAll(AccountId account, Collection<EmailId> ids) {
+        ids.forEach(it -> recent.deleted(new Key(account, it)));
+        var partitions =
+                ids.stream().collect(Collectors.groupingBy(MessageMetaTable::bucket)).values();
+        var _ =
+                client.all(
+                        partitions.stream()
+                                .map(it -> CqlClient.together(deletions(account, it)))
+                                .toList());
+    }
+
+    private List<BoundStatement> deletions(AccountId account, List<EmailId> ids) {
+        return Stream.of(
+                        metas.deletions(account, ids),
+                        slim.deletions(account, ids),
+                        sortKeys.deletions(account, ids))
+                .flatMap(List::stream)
+                .toList();
     }
 
     @Override

@@ -44,7 +44,7 @@ final class MessageMetaTable {
     private static final String DELETE =
             """
             DELETE FROM message_meta
-            WHERE account_id = :account AND bucket = :bucket AND email_id = :email
+            WHERE account_id = :account AND bucket = :bucket AND email_id IN :emails
             """;
 
     private static final String WITH_OCTETS =
@@ -185,9 +185,9 @@ final class MessageMetaTable {
                 .toList();
     }
 
-    /** The statement that deletes a row. */
-    BoundStatement deletion(AccountId account, EmailId id) {
-        return of(delete, account, bucket(id)).setLong("email", id.value());
+    /** The statements that delete rows: one for each partition. */
+    List<BoundStatement> deletions(AccountId account, Collection<EmailId> ids) {
+        return queries(delete, account, ids);
     }
 
     static BoundStatement of(PreparedStatement statement, AccountId account, long bucket) {

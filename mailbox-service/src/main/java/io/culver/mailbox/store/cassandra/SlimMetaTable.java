@@ -6,6 +6,7 @@ import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.storage.cassandra.CqlClient;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -21,7 +22,7 @@ final class SlimMetaTable {
     private static final String DELETE =
             """
             DELETE FROM slim_meta
-            WHERE account_id = :account AND bucket = :bucket AND email_id = :email
+            WHERE account_id = :account AND bucket = :bucket AND email_id IN :emails
             """;
     private static final String SELECT_TIMED =
             """
@@ -62,9 +63,8 @@ final class SlimMetaTable {
         return MessageMetaTable.metas(client.all(MessageMetaTable.queries(select, account, ids)));
     }
 
-    /** The statement that deletes a row, for a batch with that of {@link MessageMetaTable}. */
-    BoundStatement deletion(AccountId account, EmailId id) {
-        return MessageMetaTable.of(delete, account, MessageMetaTable.bucket(id))
-                .setLong("email", id.value());
+    /** The statements that delete rows: one for each partition. */
+    List<BoundStatement> deletions(AccountId account, Collection<EmailId> ids) {
+        return MessageMetaTable.queries(delete, account, ids);
     }
 }

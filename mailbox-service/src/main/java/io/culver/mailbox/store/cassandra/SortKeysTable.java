@@ -32,7 +32,7 @@ final class SortKeysTable {
     private static final String DELETE =
             """
             DELETE FROM sort_keys
-            WHERE account_id = :account AND bucket = :bucket AND email_id = :email
+            WHERE account_id = :account AND bucket = :bucket AND email_id IN :emails
             """;
 
     private final CqlClient client;
@@ -80,9 +80,8 @@ final class SortKeysTable {
         return found;
     }
 
-    /** The statement that deletes a row, for a batch with that of {@link MessageMetaTable}. */
-    BoundStatement deletion(AccountId account, EmailId id) {
-        return MessageMetaTable.of(delete, account, MessageMetaTable.bucket(id))
-                .setLong("email", id.value());
+    /** The statements that delete rows: one for each partition. */
+    List<BoundStatement> deletions(AccountId account, Collection<EmailId> ids) {
+        return MessageMetaTable.queries(delete, account, ids);
     }
 }
