@@ -20,7 +20,8 @@ public record RetainedPast(
         List<Archive> archives,
         ModSeq swept,
         ModSeq hidden,
-        ModSeq lost) {
+        ModSeq lost,
+        SweepPosition position) {
     public static final RetainedPast NOTHING =
             new RetainedPast(List.of(), List.of(), ModSeq.ZERO, ModSeq.ZERO);
 
@@ -32,7 +33,15 @@ public record RetainedPast(
     /** A past of which no legal hold keeps anything. */
     public RetainedPast(
             List<BaseCheckpoint> bases, List<Archive> archives, ModSeq swept, ModSeq lost) {
-        this(bases, archives, swept, swept, lost);
+        this(bases, archives, swept, swept, lost, SweepPosition.NONE);
+    }
+
+    /**
+     * An unfinished sweep of the changes up to {@code end}, which has deleted its contents up to an
+     * email id.
+     */
+    public record SweepPosition(ModSeq end, long email) {
+        public static final SweepPosition NONE = new SweepPosition(ModSeq.ZERO, 0);
     }
 
     /**

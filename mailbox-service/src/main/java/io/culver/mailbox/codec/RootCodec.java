@@ -78,6 +78,8 @@ public final class RootCodec {
         root.retained().bases().forEach(it -> message.addBases(encode(it)));
         root.retained().archives().forEach(it -> message.addArchives(encode(it)));
         message.setSweptSeq(root.retained().swept().value());
+        message.setSweepingSeq(root.retained().position().end().value());
+        message.setSweepingEmail(root.retained().position().email());
         message.setHiddenChanges(
                 root.retained().hidden().value() - root.retained().swept().value());
         message.setSweptWithoutLoss(
@@ -189,7 +191,9 @@ public final class RootCodec {
                 message.getArchivesList().stream().map(RootCodec::archive).toList(),
                 NumberCodec.modSeq(message.getSweptSeq()),
                 NumberCodec.modSeq(hidden),
-                NumberCodec.modSeq(hidden - message.getSweptWithoutLoss()));
+                NumberCodec.modSeq(hidden - message.getSweptWithoutLoss()),
+                new RetainedPast.SweepPosition(
+                        NumberCodec.modSeq(message.getSweepingSeq()), message.getSweepingEmail()));
     }
 
     private static Superseded superseded(CheckpointProto.Root message) {

@@ -393,7 +393,7 @@ public final class AccountOwner {
      */
     void close(Duration patience) {
         requests.close(patience);
-        checkpointer.checkpoint(1);
+        checkpointer.close();
         outlineWrite().ifPresent(Runnable::run);
     }
 }

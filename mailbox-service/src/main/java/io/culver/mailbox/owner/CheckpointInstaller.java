@@ -1,5 +1,6 @@
 package io.culver.mailbox.owner;
 
+import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.limits.RetentionLimits;
@@ -47,6 +48,10 @@ final class CheckpointInstaller {
     /** The account was loaded from this checkpoint. May be called by any thread. */
     void loadedFrom(InstalledCheckpoint checkpoint) {
         lastKnown = checkpoint;
+    }
+
+    RetainedPast.SweepPosition sweepPosition() {
+        return lastKnown.retained().position();
     }
 
     /** The checkpoint that this head names. */
@@ -144,7 +149,8 @@ final class CheckpointInstaller {
                         && environment.guard().allowsSweeping(account);
         RetentionPlan plan =
                 RetentionPlan.of(before, next, swept.upTo(), interval, makesRoom)
-                        .hiding(swept.hidden());
+                        .hiding(swept.hidden())
+                        .resumingAt(swept.position());
         return swept.hasLostMail() ? plan : plan.withoutLossSince(before);
     }
 

@@ -1,6 +1,8 @@
 package io.culver.mailbox.owner;
 
+import io.culver.mailbox.codec.RetainedPast.SweepPosition;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -27,6 +29,7 @@ final class Checkpointer {
     private final CheckpointInstaller installer;
     private final ReentrantLock lock = new ReentrantLock();
     private final AtomicBoolean isRequested = new AtomicBoolean();
+    private volatile boolean isClosing;
 
     Checkpointer(
             AccountId account,
@@ -93,12 +96,33 @@ final class Checkpointer {
     }
 
     /**
-     * Writes a checkpoint if there are contents to sweep, even if nothing was committed since the
+     * Writes checkpoints while there are contents to sweep, even if nothing was committed since the
      * last one.
      *
      * @return whether there may have been contents to sweep
      */
     boolean sweep() {
+        boolean wasDue = false;
+        SweepPosition before;
+        do {
+            var _ = damaged.watch(account, timeline::loaded);
+            before = installer.sweepPosition();
+            if (!sweepOnce()) {
+                break;
+            }
+            wasDue = true;
+            Step.pause(0, () -> {}); // commands that wait go first
+        } while (!isClosing && !installer.sweepPosition().equals(before));
+        return wasDue;
+    }
+
+    /** Leaves the rest of a long sweep to the next round, and writes the last checkpoint. */
+    void close() {
+        isClosing = true;
+        checkpoint(1);
+    }
+
+    private boolean sweepOnce() {
         lock.lock();
         try {
             LoadedAccount now = damaged.watch(account, () -> timeline.catchUp(timeline.head()));

@@ -4,6 +4,7 @@ import io.culver.mailbox.codec.CheckpointRoot;
 import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.codec.RetainedPast.Archive;
 import io.culver.mailbox.codec.RetainedPast.BaseCheckpoint;
+import io.culver.mailbox.codec.RetainedPast.SweepPosition;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.limits.RetentionLimits;
@@ -32,7 +33,19 @@ record RetentionPlan(
         ModSeq swept,
         ModSeq hidden,
         ModSeq lost,
+        SweepPosition position,
         List<ObjectId> freed) {
+    /** A plan without an unfinished sweep. */
+    RetentionPlan(
+            List<BaseCheckpoint> bases,
+            List<Archive> archives,
+            ModSeq swept,
+            ModSeq hidden,
+            ModSeq lost,
+            List<ObjectId> freed) {
+        this(bases, archives, swept, hidden, lost, SweepPosition.NONE, freed);
+    }
+
     /** A plan whose sweep may have deleted mail. */
     RetentionPlan(
             List<BaseCheckpoint> bases,
@@ -131,13 +144,18 @@ record RetentionPlan(
     /** This plan, if the past up to this change is hidden, maybe with mail. */
     RetentionPlan hiding(ModSeq upTo) {
         return upTo.isAfter(hidden)
-                ? new RetentionPlan(bases, archives, swept, upTo, upTo, freed)
+                ? new RetentionPlan(bases, archives, swept, upTo, upTo, position, freed)
                 : this;
+    }
+
+    RetentionPlan resumingAt(SweepPosition next) {
+        return new RetentionPlan(bases, archives, swept, hidden, lost, next, freed);
     }
 
     /** This plan, if no mail was deleted since {@code before}. */
     RetentionPlan withoutLossSince(InstalledCheckpoint before) {
-        return new RetentionPlan(bases, archives, swept, hidden, before.retained().lost(), freed);
+        return new RetentionPlan(
+                bases, archives, swept, hidden, before.retained().lost(), position, freed);
     }
 
     /** Whether this plan drops more of the past than {@code before} did. */
@@ -149,7 +167,7 @@ record RetentionPlan(
     RetentionPlan with(List<Archive> others, List<ObjectId> merged) {
         List<ObjectId> all = new ArrayList<>(freed);
         all.addAll(merged);
-        return new RetentionPlan(bases, others, swept, hidden, lost, all);
+        return new RetentionPlan(bases, others, swept, hidden, lost, position, all);
     }
 
     /**
@@ -163,7 +181,7 @@ record RetentionPlan(
         if (bases.isEmpty()) {
             List<ObjectId> all = new ArrayList<>(freed);
             all.addAll(unused);
-            return new RetentionPlan(bases, archives, swept, hidden, lost, all);
+            return new RetentionPlan(bases, archives, swept, hidden, lost, position, all);
         }
         Map<ObjectId, ModSeq> written = new HashMap<>();
         for (CheckpointRoot.Bundle it : before.bundles()) {
@@ -183,10 +201,10 @@ record RetentionPlan(
         after.set(
                 bases.size() - 1,
                 new BaseCheckpoint(newest.seq(), newest.time(), newest.root(), held));
-        return new RetentionPlan(after, archives, swept, hidden, lost, all);
+        return new RetentionPlan(after, archives, swept, hidden, lost, position, all);
     }
 
     RetainedPast retained() {
-        return new RetainedPast(bases, archives, swept, hidden, lost);
+        return new RetainedPast(bases, archives, swept, hidden, lost, position);
     }
 }

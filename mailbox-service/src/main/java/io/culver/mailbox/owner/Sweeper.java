@@ -2,6 +2,7 @@ package io.culver.mailbox.owner;
 
 import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.codec.RetainedPast;
+import io.culver.mailbox.codec.RetainedPast.SweepPosition;
 import io.culver.mailbox.codec.Superseded;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
@@ -19,6 +20,7 @@ import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Gatherers;
@@ -57,7 +59,20 @@ final class Sweeper {
      * @param hasLostMail whether messages were deleted or hidden, also by an earlier attempt
      * @param isComplete whether all is deleted that is past the retention
      */
-    record Swept(ModSeq upTo, ModSeq hidden, boolean hasLostMail, boolean isComplete) {
+    record Swept(
+            ModSeq upTo,
+            ModSeq hidden,
+            boolean hasLostMail,
+            boolean isComplete,
+            SweepPosition position) {
+        Swept(ModSeq upTo, ModSeq hidden, boolean hasLostMail, boolean isComplete) {
+            this(upTo, hidden, hasLostMail, isComplete, SweepPosition.NONE);
+        }
+
+        static Swept unfinished(ModSeq before, SweepPosition position) {
+            return new Swept(before, before, false, false, position);
+        }
+
         static Swept postponed(ModSeq before) {
             return new Swept(before, before, false, false);
         }
@@ -83,7 +98,7 @@ final class Sweeper {
             }
             return environment.guard().keeps(account)
                     ? hide(head, stored.retained(), end)
-                    : environment.metrics().timeSweep(() -> sweep(head, swept, end));
+                    : environment.metrics().timeSweep(() -> resume(head, stored.retained(), end));
         } catch (RuntimeException failure) {
             if (failure instanceof MailException it && it.error() == MailError.CORRUPTION) {
                 throw failure; // a checkpoint must not drop what is needed for the repair
@@ -93,7 +108,7 @@ final class Sweeper {
                     .setCause(failure)
                     .log("Sweeping failed; the next checkpoint retries it");
             environment.metrics().sweepFailed();
-            return Swept.postponed(swept);
+            return Swept.unfinished(swept, stored.retained().position());
         }
     }
 
@@ -167,10 +182,22 @@ final class Sweeper {
                 && !timeAfter(checkpoint).isAfter(oldest);
     }
 
-    private Swept sweep(Head head, ModSeq swept, ModSeq end) {
-        SweptContents gone = gone(head, swept, end);
+    /**
+     * A position holds only for the changes with which its sweep began, so those are finished
+     * first.
+     */
+    private Swept resume(Head head, RetainedPast past, ModSeq due) {
+        SweepPosition stored = past.position();
+        SweepPosition from =
+                stored.end().isAfter(past.swept()) && !stored.end().isAfter(due)
+                        ? stored
+                        : new SweepPosition(due, 0);
+        ModSeq end = from.end();
+        SweptContents gone = gone(head, past.swept(), end);
         boolean hasMail = gone.emails.getLongCardinality() > gone.unused.getLongCardinality();
-        return delete(gone) ? new Swept(end, end, hasMail, true) : Swept.postponed(swept);
+        return delete(gone, from.email())
+                .map(last -> Swept.unfinished(past.swept(), new SweepPosition(end, last.value())))
+                .orElseGet(() -> new Swept(end, end, hasMail, end.equals(due)));
     }
 
     private ModSeq end(Head head, InstalledCheckpoint stored) {
@@ -235,33 +262,35 @@ final class Sweeper {
         return gone;
     }
 
-    /** Returns whether all of them were deleted. */
-    private boolean delete(SweptContents gone) {
-        Roaring64Bitmap emails = gone.emails;
-        long deleted = 0;
+    /**
+     * Deletes those after an id, as many as one checkpoint may. If some are left, returns the last
+     * that it has deleted.
+     */
+    private Optional<EmailId> delete(SweptContents gone, long after) {
         Instant end = environment.clock().instant().plus(RetentionLimits.SWEEP_TIME);
-        LongIterator each = emails.getLongIterator();
-        List<EmailId> some = new ArrayList<>();
-        while (each.hasNext() && deleted < RetentionLimits.SWEPT_CONTENTS) {
-            some.add(new EmailId(each.next()));
-            if (some.size() == RetentionLimits.SWEPT_AT_ONCE || !each.hasNext()) {
-                int count = environment.contents().sweep(account, some, gone.present);
-                environment
-                        .contents()
-                        .deleteWithoutMeta(
-                                account,
-                                some.stream()
-                                        .filter(it -> gone.unused.contains(it.value()))
-                                        .toList());
-                environment.metrics().swept(count);
-                deleted += count;
-                some.clear();
-                if (count > 0 && environment.clock().instant().isAfter(end)) {
-                    break; // only slow deletions count: those repeated after a crash are quick
-                }
+        Iterator<List<EmailId>> batches =
+                gone.emails.stream()
+                        .filter(it -> it > after)
+                        .mapToObj(EmailId::new)
+                        .gather(Gatherers.windowFixed(RetentionLimits.SWEPT_AT_ONCE))
+                        .iterator();
+        for (long deleted = 0; batches.hasNext(); ) {
+            List<EmailId> some = batches.next();
+            int count = environment.contents().sweep(account, some, gone.present);
+            environment
+                    .contents()
+                    .deleteWithoutMeta(
+                            account,
+                            some.stream().filter(it -> gone.unused.contains(it.value())).toList());
+            environment.metrics().swept(count);
+            deleted += count;
+            if (batches.hasNext()
+                    && (deleted >= RetentionLimits.SWEPT_CONTENTS
+                            || environment.clock().instant().isAfter(end))) {
+                return Optional.of(some.getLast());
             }
         }
-        return !each.hasNext();
+        return Optional.empty();
     }
 
     /** Collects contents that are not referred to any more, while replaying the past. */
