@@ -92,7 +92,7 @@ public final class DeleteContents implements ContentDeleter {
     }
 
     @Override
-    public int deleteAll(AccountId account, List<EmailId> emails) {
+    public int deleteAll(AccountId account, List<EmailId> emails, long unswept) {
         Set<EmailId> withoutMeta = new HashSet<>(emails);
         for (int from = 0; from < emails.size(); ) {
             MetaPage page = metas.get(account, emails.subList(from, emails.size()));
@@ -103,7 +103,8 @@ public final class DeleteContents implements ContentDeleter {
             withoutMeta.removeAll(page.damaged());
             from += page.covered();
         }
-        deleteWithoutMeta(account, List.copyOf(withoutMeta));
+        deleteWithoutMeta(
+                account, withoutMeta.stream().filter(it -> it.value() >= unswept).toList());
         return emails.size() - withoutMeta.size();
     }
 

@@ -60,17 +60,21 @@ final class AccountRemover {
      */
     private void deleteContents(Head head) {
         var emails = new ReservedEmails(account, environment);
-        emails.skipped(head).forEach(this::delete);
-        emails.ranges(head).reversed().forEach(this::delete);
+        long unswept = emails.firstUnswept(head);
+        emails.skipped(head).forEach(it -> delete(it, unswept));
+        emails.ranges(head).reversed().forEach(it -> delete(it, unswept));
         environment.contents().forget(account);
     }
 
-    private void delete(Lives.Emails range) {
+    private void delete(Lives.Emails range, long unswept) {
         for (long to = range.to(); to > range.from(); to -= RetentionLimits.SWEPT_AT_ONCE) {
             int deleted =
                     environment
                             .contents()
-                            .deleteAll(account, ReservedEmails.emailsBefore(to, range.from()));
+                            .deleteAll(
+                                    account,
+                                    ReservedEmails.emailsBefore(to, range.from()),
+                                    unswept);
             environment.metrics().swept(deleted);
             pause.run();
         }

@@ -22,7 +22,15 @@ public interface ContentDeleter {
     /**
      * Deletes contents of a removed account, damaged ones included. Returns how many had a meta.
      */
-    int deleteAll(AccountId account, List<EmailId> emails);
+    default int deleteAll(AccountId account, List<EmailId> emails) {
+        return deleteAll(account, emails, 0);
+    }
+
+    /**
+     * The same, where ids below {@code unswept} have no chunk unless they have a meta. That saves a
+     * write for each message that is long gone.
+     */
+    int deleteAll(AccountId account, List<EmailId> emails, long unswept);
 
     /**
      * Deletes what else is stored about the contents of a removed account, after the last of them.

@@ -28,9 +28,9 @@ record GuardedDeleter(ContentDeleter all, DeletionGuard guard) implements Conten
     }
 
     @Override
-    public int deleteAll(AccountId account, List<EmailId> emails) {
+    public int deleteAll(AccountId account, List<EmailId> emails, long unswept) {
         guard.require(account);
-        return all.deleteAll(account, emails);
+        return all.deleteAll(account, emails, unswept);
     }
 
     @Override

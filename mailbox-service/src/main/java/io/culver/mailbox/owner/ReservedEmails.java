@@ -1,5 +1,7 @@
 package io.culver.mailbox.owner;
 
+import io.culver.mailbox.codec.CheckpointRoot;
+import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.RecentChanges;
@@ -43,6 +45,36 @@ record ReservedEmails(AccountId account, OwnerEnvironment environment) {
             all.add(new Lives.Emails(first, endFromContents(first, BackupLimits.UNUSED_EMAIL_IDS)));
         }
         return all;
+    }
+
+    /**
+     * Sweeps have left no chunk without a meta below this id. A restore, which begins a life, can
+     * bring such chunks back.
+     */
+    long firstUnswept(Head head) {
+        return unlessDamaged(
+                () ->
+                        head.checkpoint()
+                                .flatMap(this::swept)
+                                .map(new CheckpointReader(account, environment)::nextEmail)
+                                .map(EmailId::value)
+                                .orElse(1L),
+                () -> 1L);
+    }
+
+    /** A checkpoint all of whose changes are swept. */
+    private Optional<Checkpoint> swept(Checkpoint newest) {
+        CheckpointRoot root = new CheckpointReader(account, environment).root(newest);
+        RetainedPast past = root.retained();
+        Checkpoint oldest =
+                past.bases().stream()
+                        .findFirst()
+                        .map(it -> new Checkpoint(it.seq(), it.root(), Optional.empty()))
+                        .orElse(newest);
+        return Optional.of(oldest)
+                .filter(it ->
+                        !it.seq().isAfter(past.swept())
+                                && root.counters().lives().later().isEmpty());
     }
 
     static List<EmailId> emailsBefore(long end, long first) {

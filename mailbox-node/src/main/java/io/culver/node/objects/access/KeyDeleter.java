@@ -41,8 +41,8 @@ public final class KeyDeleter implements ContentDeleter {
     }
 
     @Override
-    public int deleteAll(AccountId account, List<EmailId> emails) {
-        return around(account, emails, () -> rows.deleteAll(account, emails));
+    public int deleteAll(AccountId account, List<EmailId> emails, long unswept) {
+        return around(account, emails, () -> rows.deleteAll(account, emails, unswept));
     }
 
     /**
