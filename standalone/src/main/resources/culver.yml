@@ -346,6 +346,10 @@ culver:
     # its own. Within this time, you can restore deleted messages and accounts, and any mailbox as it was at any
     # moment. See docs/operating/backup.md#deleted-mail.
     retention: 14d
+    # Within which time a search index that has a copy loses the text of swept mail, `1d` to `365d`. Each purge
+    # uploads most of the index again. Other indexes, and those of deleted accounts, do not wait.
+    # See docs/operating/search-nodes.md#deleted-mail.
+    index-purge: 14d
     # How many accounts per second each node checks for data that is older than the retention period, to
     # delete it. 0 checks only accounts that change. A check without deletion costs five small reads.
     swept-accounts-per-second: 10

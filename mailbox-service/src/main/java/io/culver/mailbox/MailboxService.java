@@ -35,6 +35,7 @@ import io.culver.mailbox.round.Rounds;
 import io.culver.mailbox.search.CopyPurges;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.IndexFiles;
+import io.culver.mailbox.search.PurgeDelay;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.AccountLogLifecycle;
@@ -133,11 +134,13 @@ public final class MailboxService implements AutoCloseable {
         quotas = new StandardQuotas(store.accounts().registry(), node.clock());
         owners = newOwners(store, outside.map(it -> it.deleting(deleter)).orElse(deleter));
         owners.guard().pauseWhile(copy::mayLackHolds);
+        var delay = new PurgeDelay(config.indexPurge(), node.peers(), store.retentions());
         sweepWith(
                 new CopyPurges(
                         indexCopies,
                         outside.map(OutsideContents::files),
                         textSearch,
+                        delay::of,
                         node.clock()));
         watches = new Watches(owners, node.workload().inBackground(threads()), node.meters());
         dialogues = DialogueFollowers.of(new DialogueRules(node.clock()));
@@ -162,6 +165,7 @@ public final class MailboxService implements AutoCloseable {
     }
 
     private void sweepWith(CopyPurges purges) {
+        owners.losses().reportBy(purges::dueLoss);
         AccountRetention retention = owners.retention();
         hooks.onSweep(account ->
                 retention.sweep(account, (lost, isNew) -> purges.advance(account, lost, isNew)));

@@ -14,6 +14,7 @@ import java.time.Duration;
  *     zero
  * @param scannedMessages messages that one search may scan if there is no index; none if zero
  * @param standardQuota of accounts without settings of their own
+ * @param indexPurge within which an index that has a copy loses the text of swept mail
  */
 public record MailboxServiceConfig(
         AccountsConfig accounts,
@@ -21,7 +22,8 @@ public record MailboxServiceConfig(
         Duration retention,
         int sweptPerSecond,
         int scannedMessages,
-        QuotaLimits standardQuota) {
+        QuotaLimits standardQuota,
+        Duration indexPurge) {
     /** The default retention. */
     public static final Duration RETENTION = Duration.ofDays(14);
 
@@ -35,6 +37,9 @@ public record MailboxServiceConfig(
     private static final int MOST_ACCOUNT_HEAP_PERCENT = 50;
 
     public MailboxServiceConfig {
+        if (indexPurge.toDays() < 1 || indexPurge.toDays() > 365) {
+            throw new IllegalArgumentException("index-purge must be 1d to 365d");
+        }
         if (retention.isNegative()) {
             throw new IllegalArgumentException("the retention must not be negative");
         }
@@ -46,6 +51,24 @@ public record MailboxServiceConfig(
             throw new IllegalArgumentException(
                     "accounts swept per second must be 0 to " + MOST_SWEPT_PER_SECOND);
         }
+    }
+
+    /** With indexes that are purged within a day. */
+    public MailboxServiceConfig(
+            AccountsConfig accounts,
+            DataSize accountHeap,
+            Duration retention,
+            int sweptPerSecond,
+            int scannedMessages,
+            QuotaLimits standardQuota) {
+        this(
+                accounts,
+                accountHeap,
+                retention,
+                sweptPerSecond,
+                scannedMessages,
+                standardQuota,
+                Duration.ofDays(1));
     }
 
     /** A share of this process's heap, for {@code accountHeap}. */

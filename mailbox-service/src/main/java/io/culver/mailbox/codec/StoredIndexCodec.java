@@ -27,6 +27,7 @@ public final class StoredIndexCodec {
         index.doomed().forEach(blob -> message.addDoomed(file(blob)));
         message.setClearedSeq(index.cleared().value());
         index.due().ifPresent(it -> message.setDueMilliseconds(it.toEpochMilli()));
+        index.gathering().ifPresent(it -> message.setGatheringMilliseconds(it.toEpochMilli()));
         return ChecksummedFrame.seal(message.build(), place(account));
     }
 
@@ -77,6 +78,9 @@ public final class StoredIndexCodec {
                 new ModSeq(message.getClearedSeq()),
                 message.hasDueMilliseconds()
                         ? Optional.of(Instant.ofEpochMilli(message.getDueMilliseconds()))
+                        : Optional.empty(),
+                message.hasGatheringMilliseconds()
+                        ? Optional.of(Instant.ofEpochMilli(message.getGatheringMilliseconds()))
                         : Optional.empty());
     }
 

@@ -13,7 +13,6 @@ import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.MailException;
-import io.culver.model.MessageMeta;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -127,8 +126,7 @@ public final class DeleteContents implements ContentDeleter {
         page.found()
                 .forEach((email, stored) -> {
                     try {
-                        MessageMeta meta = stored.decode();
-                        sound.put(email, new Blob(meta.blob(), meta.size()));
+                        sound.put(email, Blob.of(stored.decode()));
                     } catch (MailException _) {
                         damaged.add(email);
                     }

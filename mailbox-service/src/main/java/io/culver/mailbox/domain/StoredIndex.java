@@ -21,16 +21,24 @@ import java.util.stream.Stream;
  * @param doomed blobs that can no longer be installed. The process that writes this version deletes
  *     them; the next version leaves them out.
  * @param cleared the account's last loss of mail whose text no dropped file has, also in a bucket
- * @param due since when the copy is known to need a purge
+ * @param due since when the purge of the copy is requested
+ * @param gathering since when that purge waits for further losses
  */
 public record StoredIndex(
         Optional<IndexCopy> copy,
         List<Planned> planned,
         List<Blob> doomed,
         ModSeq cleared,
-        Optional<Instant> due) {
+        Optional<Instant> due,
+        Optional<Instant> gathering) {
     public static final StoredIndex EMPTY =
-            new StoredIndex(Optional.empty(), List.of(), List.of(), ModSeq.ZERO, Optional.empty());
+            new StoredIndex(
+                    Optional.empty(),
+                    List.of(),
+                    List.of(),
+                    ModSeq.ZERO,
+                    Optional.empty(),
+                    Optional.empty());
 
     public StoredIndex {
         planned = List.copyOf(planned);
@@ -55,7 +63,8 @@ public record StoredIndex(
                         .toList(),
                 plannedBefore(expiry).toList(),
                 hasPlannedBefore(expiry) ? ModSeq.ZERO : cleared,
-                due);
+                due,
+                gathering);
     }
 
     /**
@@ -68,6 +77,7 @@ public record StoredIndex(
                 plannedSince(expiry).toList(),
                 Stream.concat(copied(), plannedBefore(expiry)).toList(),
                 ModSeq.ZERO,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -78,12 +88,17 @@ public record StoredIndex(
 
     /** Notes that the copy needs a purge. Blobs that were doomed before are left out. */
     public StoredIndex dueSince(Instant time) {
-        return new StoredIndex(copy, planned, List.of(), cleared, Optional.of(time));
+        return new StoredIndex(copy, planned, List.of(), cleared, Optional.of(time), gathering);
+    }
+
+    /** Notes the first loss since the last purge. Blobs that were doomed before are left out. */
+    public StoredIndex gatheringSince(Instant time) {
+        return new StoredIndex(copy, planned, List.of(), cleared, due, Optional.of(time));
     }
 
     /** Notes that all dropped files are deleted. */
     public StoredIndex clearedUpTo(ModSeq lost) {
-        return new StoredIndex(copy, planned, List.of(), lost, due);
+        return new StoredIndex(copy, planned, List.of(), lost, due, gathering);
     }
 
     public boolean hasPlannedBefore(Instant time) {
@@ -118,7 +133,8 @@ public record StoredIndex(
                 planned.stream().filter(one -> !used.contains(one.blob)).toList(),
                 copied().filter(blob -> !used.contains(blob)).toList(),
                 cleared.isAfter(next.purged()) ? next.purged() : cleared,
-                due.filter(_ -> !needsPurge(next.purged())));
+                due.filter(_ -> !needsPurge(next.purged())),
+                gathering.filter(_ -> !needsPurge(next.purged())));
     }
 
     /** All blobs that may be stored. */

@@ -12,6 +12,7 @@ import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Gatherers;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
@@ -28,17 +29,27 @@ public final class AccountLosses {
 
     private final OwnerEnvironment environment;
     private final DamagedAccounts damaged;
+    private volatile BiFunction<AccountId, ModSeq, ModSeq> reported = (_, lost) -> lost;
 
     AccountLosses(OwnerEnvironment environment, DamagedAccounts damaged) {
         this.environment = environment;
         this.damaged = damaged;
     }
 
-    /** The last loss of each account, in the same order. */
+    /** Sets what turns an account's last loss into the one that search nodes get. */
+    public void reportBy(BiFunction<AccountId, ModSeq, ModSeq> function) {
+        reported = function;
+    }
+
+    private ModSeq report(AccountId account) {
+        return reported.apply(account, last(account));
+    }
+
+    /** The loss of each account for search nodes, in the same order. */
     public List<ModSeq> last(List<AccountId> accounts) {
         return accounts.stream()
                 .gather(Gatherers.windowFixed(READS_AT_ONCE))
-                .flatMap(some -> Parallel.map(environment.executor(), some, this::last).stream())
+                .flatMap(some -> Parallel.map(environment.executor(), some, this::report).stream())
                 .toList();
     }
 

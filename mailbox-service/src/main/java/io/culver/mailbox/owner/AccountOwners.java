@@ -38,6 +38,7 @@ public final class AccountOwners implements AutoCloseable {
 
     private final OwnerEnvironment environment;
     private final DamagedAccounts damaged;
+    private final AccountLosses losses;
     private final ResidentAccounts owners;
     private final DataSize heap;
     private final AccountListeners listeners = new AccountListeners();
@@ -54,6 +55,7 @@ public final class AccountOwners implements AutoCloseable {
         this.environment = environment;
         this.heap = heap;
         damaged = new DamagedAccounts(environment.log(), environment.metrics());
+        losses = new AccountLosses(environment, damaged);
         owners =
                 new ResidentAccounts(
                         heap,
@@ -96,7 +98,7 @@ public final class AccountOwners implements AutoCloseable {
     }
 
     public AccountLosses losses() {
-        return new AccountLosses(environment, damaged);
+        return losses;
     }
 
     public AccountRetention retention() {

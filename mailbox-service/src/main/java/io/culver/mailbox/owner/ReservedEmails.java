@@ -69,7 +69,7 @@ record ReservedEmails(AccountId account, OwnerEnvironment environment) {
         Checkpoint oldest =
                 past.bases().stream()
                         .findFirst()
-                        .map(it -> new Checkpoint(it.seq(), it.root(), Optional.empty()))
+                        .map(it -> new Checkpoint(it.seq(), it.root()))
                         .orElse(newest);
         return Optional.of(oldest)
                 .filter(it ->

@@ -5,12 +5,15 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
+import io.culver.model.IndexCopy;
 import io.culver.model.ModSeq;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * Ensures that the copy of an index does not keep the text of swept mail. The account's search node
@@ -18,16 +21,63 @@ import java.util.UUID;
  * the progress, so any node continues in the next round of sweeping. Thread-safe. ADR 0084
  */
 public record CopyPurges(
-        IndexCopies copies, Optional<LargeFiles> bucket, TextSearch search, Clock clock) {
+        IndexCopies copies,
+        Optional<LargeFiles> bucket,
+        TextSearch search,
+        Function<AccountId, Duration> delay,
+        Clock clock) {
     /**
-     * Takes the steps that are due for an account. If there are none, this costs one read.
+     * The loss of which search nodes must purge now: an earlier one than the account's last while
+     * losses are gathered.
+     */
+    public ModSeq dueLoss(AccountId account, ModSeq lost) {
+        if (lost.equals(ModSeq.ZERO)) {
+            return lost;
+        }
+        // The wait also begins here, as sweeping may be turned off.
+        return readAndNote(account, lost)
+                .map(IndexCopies.Stored::index)
+                .filter(it -> isGathering(account, it, lost))
+                .flatMap(StoredIndex::copy)
+                .map(IndexCopy::purged)
+                .orElse(lost);
+    }
+
+    private Optional<IndexCopies.Stored> readAndNote(AccountId account, ModSeq lost) {
+        Optional<IndexCopies.Stored> stored = copies.readQuickly(account);
+        StoredIndex index = stored.map(IndexCopies.Stored::index).orElse(StoredIndex.EMPTY);
+        if (index.gathering().isPresent() || !isGathering(account, index, lost)) {
+            return stored;
+        }
+        var _ =
+                copies.swap(
+                        account,
+                        stored.map(IndexCopies.Stored::version),
+                        index,
+                        index.gatheringSince(clock.instant()));
+        return copies.readQuickly(account);
+    }
+
+    private boolean isGathering(AccountId account, StoredIndex index, ModSeq lost) {
+        Instant now = clock.instant();
+        Duration waited = Duration.between(index.gathering().orElse(now), now).abs();
+        return index.needsPurge(lost)
+                && index.due().isEmpty()
+                && waited.compareTo(delay.apply(account)) < 0;
+    }
+
+    /**
+     * Takes the steps that are due for an account. If there are none, this costs one or two plain
+     * reads.
      *
      * @param lost the account's last loss
      * @param isNew whether the search node cannot know of that loss yet
      */
     public void advance(AccountId account, ModSeq lost, boolean isNew) {
-        Optional<IndexCopies.Stored> stored = copies.read(account);
-        Optional<StoredIndex> next = stored.flatMap(it -> next(it.index(), lost));
+        Optional<IndexCopies.Stored> stored = readAndNote(account, lost);
+        boolean waits = stored.filter(it -> isGathering(account, it.index(), lost)).isPresent();
+        Optional<StoredIndex> next =
+                stored.flatMap(it -> next(it.index(), waits ? ModSeq.ZERO : lost));
         if (next.isPresent()) {
             var _ =
                     copies.swap(
@@ -40,7 +90,7 @@ public record CopyPurges(
         StoredIndex index = stored.map(IndexCopies.Stored::index).orElse(StoredIndex.EMPTY);
         clear(account, stored.map(IndexCopies.Stored::version), index, lost);
         // Last, as a change of the manifest would make the search node's upload fail.
-        if (isNew || index.needsPurge(lost)) {
+        if (!waits && (isNew || index.needsPurge(lost))) {
             search.purge(account);
         }
     }

@@ -200,10 +200,14 @@ public final class IndexCopies {
 
     /** All blobs that the account's manifest names. */
     public List<BlobId> blobs(AccountId account) {
-        return read(account).stream()
+        return readQuickly(account).stream()
                 .flatMap(it -> it.index.blobs().stream())
                 .map(StoredIndex.Blob::id)
                 .toList();
+    }
+
+    Optional<Stored> readQuickly(AccountId account) {
+        return manifests.findQuickly(account).map(it -> open(account, it));
     }
 
     Optional<Stored> read(AccountId account) {

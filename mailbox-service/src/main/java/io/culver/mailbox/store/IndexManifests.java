@@ -12,6 +12,11 @@ public interface IndexManifests {
     /** The manifest of an account; absent if there is none. */
     Optional<IndexManifest> find(AccountId account);
 
+    /** As {@link #find}, for rounds. A change whose outcome is unknown may appear later. */
+    default Optional<IndexManifest> findQuickly(AccountId account) {
+        return find(account);
+    }
+
     /**
      * Replaces the manifest of this version, or adds one if {@code expected} is absent. Durable
      * when it returns, together with every chunk stored before.

@@ -9,8 +9,10 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.IndexManifest;
+import io.culver.mailbox.store.RetentionSetting;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -29,6 +31,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -51,6 +54,7 @@ class IndexCopiesTest {
     private final Store store = MemoryStore.open();
     private final Blobs blobs = new Blobs(store.blobs());
     private final ManualClock clock = new ManualClock();
+    private Duration delay = Duration.ZERO;
     private final IndexCopies copies =
             new IndexCopies(
                     store.indexManifests(),
@@ -216,9 +220,62 @@ class IndexCopiesTest {
     /** Returns whether the search node was asked. */
     private boolean sweepRound(ModSeq lost) {
         var search = new IdleSearch(new ArrayList<>());
-        new CopyPurges(copies, Optional.empty(), search, clock).advance(ANNE, lost, false);
+        new CopyPurges(copies, Optional.empty(), search, _ -> delay, clock)
+                .advance(ANNE, lost, false);
         clock.advance(RetentionLimits.SWEEP_STEP.multipliedBy(DirectorySlice.COUNT));
         return !search.requests().isEmpty();
+    }
+
+    @Test
+    void lossesAreGatheredAndTheCopysDeadlineFollows() {
+        delay = Duration.ofDays(13);
+        install(Optional.empty(), "a", 1);
+        var purges =
+                new CopyPurges(
+                        copies,
+                        Optional.empty(),
+                        new IdleSearch(new ArrayList<>()),
+                        _ -> delay,
+                        clock);
+        Instant end = clock.instant().plus(delay);
+        var lost = new ModSeq(9);
+        while (clock.instant().isBefore(end)) {
+            assertEquals(ModSeq.ZERO, purges.dueLoss(ANNE, lost));
+            assertFalse(sweepRound(lost));
+            install(copies.find(ANNE).version(), "b", 1);
+            lost = lost.next();
+        }
+
+        assertEquals(lost, purges.dueLoss(ANNE, lost));
+        assertTrue(sweepRound(lost));
+        assertTrue(sweepRound(lost));
+        assertFalse(sweepRound(lost));
+        assertEquals(Optional.empty(), copies.find(ANNE).copy());
+        assertEquals(lost, purges.dueLoss(ANNE, lost), "an index without a copy does not wait");
+    }
+
+    @Test
+    void aShorterDelayAsksForThePurgeBeforeItDeletesTheCopy() {
+        delay = Duration.ofDays(13);
+        install(Optional.empty(), "a", 1);
+        assertFalse(sweepRound(new ModSeq(9)));
+        clock.advance(Duration.ofDays(5));
+        delay = Duration.ZERO;
+
+        assertTrue(sweepRound(new ModSeq(9)));
+        assertTrue(copies.find(ANNE).copy().isPresent());
+    }
+
+    @Test
+    void anAccountThatKeepsNoPastIsPurgedAtOnce() {
+        var wait = new PurgeDelay(Duration.ofDays(14), Peers.NONE, store.retentions());
+        assertEquals(Duration.ofDays(13), wait.of(ANNE));
+        store.retentions()
+                .put(
+                        ANNE,
+                        new RetentionSetting(
+                                Optional.of(Duration.ZERO), clock.instant(), clock.instant()));
+        assertEquals(Duration.ZERO, wait.of(ANNE));
     }
 
     @Test

@@ -11,6 +11,7 @@ public record MailboxSettings(
         @Property(name = "culver.mailbox.port") int port,
         @Property(name = "culver.mailbox.target") String target,
         @Property(name = "culver.mailbox.retention") Duration retention,
+        @Property(name = "culver.mailbox.index-purge") Duration indexPurge,
         @Property(name = "culver.mailbox.swept-accounts-per-second") int sweptAccountsPerSecond,
         @Property(name = "culver.mailbox.scanned-messages") int scannedMessages,
         @Property(name = "culver.mailbox.account-heap-percent") int accountHeapPercent,

@@ -198,7 +198,8 @@ final class MailboxRole {
                     mailbox.retention(),
                     mailbox.sweptAccountsPerSecond(),
                     mailbox.scannedMessages(),
-                    quota);
+                    quota,
+                    mailbox.indexPurge());
         } catch (IllegalArgumentException wrong) {
             throw new ConfigurationException("culver.mailbox: " + wrong.getMessage(), wrong);
         }

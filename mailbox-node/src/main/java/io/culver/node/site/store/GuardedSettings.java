@@ -66,6 +66,11 @@ final class GuardedSettings {
         }
 
         @Override
+        public Optional<IndexManifest> findQuickly(AccountId account) {
+            return all.findQuickly(account);
+        }
+
+        @Override
         public boolean swap(AccountId account, Optional<UUID> expected, IndexManifest next) {
             return write(account, () -> all.swap(account, expected, next));
         }

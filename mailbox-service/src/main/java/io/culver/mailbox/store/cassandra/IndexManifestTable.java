@@ -45,10 +45,20 @@ final class IndexManifestTable implements IndexManifests {
 
     @Override
     public Optional<IndexManifest> find(AccountId account) {
+        return read(account, ConsistencyLevel.LOCAL_SERIAL);
+    }
+
+    /** A serial read would leave a promise, which each repair must settle. */
+    @Override
+    public Optional<IndexManifest> findQuickly(AccountId account) {
+        return read(account, ConsistencyLevel.LOCAL_QUORUM);
+    }
+
+    private Optional<IndexManifest> read(AccountId account, ConsistencyLevel level) {
         return client.row(
                         select.bind()
                                 .setUuid("account", account.value())
-                                .setConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL)
+                                .setConsistencyLevel(level)
                                 .setIdempotent(true))
                 .map(row ->
                         new IndexManifest(
