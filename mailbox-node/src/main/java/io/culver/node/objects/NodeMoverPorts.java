@@ -12,10 +12,8 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Release;
-import io.culver.model.SearchCriteria;
 import io.culver.node.objects.move.ContentAges;
 import io.culver.node.objects.move.MoverPorts;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,9 +32,6 @@ public record NodeMoverPorts(
         Peers peers,
         DamagedContents damages)
         implements MoverPorts {
-    /** A search that finds nothing, and waits for the index as any other. */
-    private static final SearchCriteria ANY =
-            new SearchCriteria.Header("Message-ID", "<moving@culver.invalid>");
 
     @Override
     public ContentAges contentAges(AccountId account) {
@@ -58,7 +53,7 @@ public record NodeMoverPorts(
             throw new MailException(MailError.NO_SUCH_ACCOUNT, "The account accepts no changes");
         }
         try {
-            var _ = search.query(account, List.of(ANY), last, Duration.ZERO);
+            search.awaitIndexed(account, last);
         } catch (MailException e) {
             throw new MailException(
                     e.error(),

@@ -128,6 +128,18 @@ public final class SearchServiceClient implements TextSearch {
         return new Answer(matches, NumberCodec.modSeq(response.getIndexedSeq()));
     }
 
+    @Override
+    public void awaitIndexed(AccountId account, ModSeq seq) {
+        var request =
+                QueryRequest.newBuilder()
+                        .setAccountId(IdCodec.encode(account))
+                        .addCriteria(CriteriaCodec.encode(NOTHING))
+                        .setMinSeq(seq.value())
+                        .setIsForMove(true)
+                        .build();
+        var _ = Step.elsewhere(() -> ask(account, request, TextSearchLimits.SEARCH_NODE_WAIT));
+    }
+
     /** Retries once if the node is lost, as the call then goes to another node. */
     private QueryResponse ask(AccountId account, QueryRequest request, Duration wait) {
         for (boolean isRetry = false; ; isRetry = true) {

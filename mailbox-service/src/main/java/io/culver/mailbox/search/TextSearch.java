@@ -20,6 +20,17 @@ public interface TextSearch {
     Answer query(
             AccountId account, List<SearchCriteria> criteria, ModSeq minSeq, Duration patience);
 
+    /** A search that finds nothing, and waits for the index as any other. */
+    SearchCriteria NOTHING = new SearchCriteria.Header("Message-ID", "<moving@culver.invalid>");
+
+    /**
+     * Waits until the index has this change, unless it exists only as a copy. Counts as no use of
+     * it. Fails as {@link #query}.
+     */
+    default void awaitIndexed(AccountId account, ModSeq seq) {
+        var _ = query(account, List.of(NOTHING), seq, Duration.ZERO);
+    }
+
     /**
      * The response of the index.
      *

@@ -85,8 +85,7 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
                 request.getCriteriaList().stream().map(CriteriaCodec::decode).toList();
         ModSeq minSeq = NumberCodec.modSeq(request.getMinSeq());
         Duration patience = Duration.ofMillis(request.getPatienceMillis());
-        FindMessages.Found found =
-                find(account, criteria, minSeq, patience, request.getIsStandingIn());
+        FindMessages.Found found = find(account, criteria, minSeq, patience, request);
         var answer = QueryResponse.newBuilder().setIndexedSeq(found.indexedSeq().value());
         for (Ranking ranking : found.answers()) {
             answer.addEmailIds(octets(ranking.emails()));
@@ -105,7 +104,7 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
             List<SearchCriteria> criteria,
             ModSeq minSeq,
             Duration patience,
-            boolean isStandingIn) {
+            QueryRequest request) {
         var cancellation = new Cancellation();
         Cancellation indexWait = patience.isZero() ? cancellation : within(patience);
         var call =
@@ -118,8 +117,12 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
                 },
                 Runnable::run);
         try {
+            if (request.getIsForMove()) {
+                follower.catchUp(account, minSeq, cancellation);
+                return new FindMessages.Found(List.of(), minSeq);
+            }
             Optional<FindMessages.Found> inCopy =
-                    isStandingIn
+                    request.getIsStandingIn()
                             ? findInCopy.find(account, criteria, minSeq, cancellation)
                             : Optional.empty();
             return inCopy.orElseGet(

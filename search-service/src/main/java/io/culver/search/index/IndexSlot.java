@@ -24,6 +24,12 @@ final class IndexSlot {
     private int users;
     private Instant lastUsed = Instant.MIN;
     private boolean isRetired;
+
+    /**
+     * The last search before the index was opened; absent for a new index, and once it is searched.
+     */
+    private volatile Optional<Instant> lastSearch = Optional.empty();
+
     private volatile boolean isDiscarded;
 
     /** Null until it is opened. */
@@ -55,6 +61,10 @@ final class IndexSlot {
     void leave(Instant now) {
         users--;
         lastUsed = now;
+    }
+
+    void noteSearch() {
+        lastSearch = Optional.empty();
     }
 
     boolean isInUse() {
@@ -155,6 +165,7 @@ final class IndexSlot {
             found.get().discard();
         } else {
             fetched = found.get();
+            lastSearch = Optional.of(Instant.EPOCH); // a purge downloads it, too
         }
         return stamp;
     }
@@ -197,6 +208,9 @@ final class IndexSlot {
         if (found == null) {
             found = IndexDirectory.of(settings.root(), account);
             directory = found;
+            if (found.files().listAll().length > 0) {
+                lastSearch = Optional.of(found.lastUsed());
+            }
         }
         return found;
     }
@@ -230,7 +244,7 @@ final class IndexSlot {
             if (closing != null && (isDiscarded || closing.files().listAll().length == 0)) {
                 closing.delete();
             } else if (closing != null) {
-                closing.noteUse(lastUsed);
+                closing.noteUse(lastSearch.orElse(lastUsed));
             }
         } catch (IOException | RuntimeException e) {
             log.atWarn()

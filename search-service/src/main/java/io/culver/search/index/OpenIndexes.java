@@ -416,6 +416,11 @@ public final class OpenIndexes implements AutoCloseable {
             return index;
         }
 
+        /** Only searches count as use. Otherwise new mail would keep each index on the disk. */
+        public void noteSearch() {
+            slot.noteSearch();
+        }
+
         /** Deletes the index as soon as it is not in use: its files proved damaged. */
         public void discard() {
             lock.lock();

@@ -4,6 +4,8 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.search.index.Cancellation;
+import io.culver.search.index.CancelledException;
 import io.culver.search.limits.SearchLimits;
 import java.time.Duration;
 import java.util.Map;
@@ -80,6 +82,24 @@ public final class EagerFollower {
         }
     }
 
+    /**
+     * Indexes mail that is about to leave the store, and waits for that. Fails with {@code
+     * UNAVAILABLE}.
+     */
+    public void catchUp(AccountId account, ModSeq seq, Cancellation caller) {
+        try {
+            if (needsNoDownload(account)) {
+                follower.awaitIndexed(seq, account, caller);
+            }
+        } catch (CancelledException _) {
+            throw new MailException(MailError.UNAVAILABLE, "Search index is still being built");
+        }
+    }
+
+    private boolean needsNoDownload(AccountId account) {
+        return isHere.test(account) || !hasCopy.test(account);
+    }
+
     /** False if a run is scheduled already, or too many are. */
     private boolean schedule(AccountId account, Duration delay, int failures) {
         boolean isNew =
@@ -114,8 +134,7 @@ public final class EagerFollower {
         due.remove(account);
         var _ =
                 CompletableFuture.supplyAsync(
-                                () -> isHere.test(account) || !hasCopy.test(account),
-                                Thread::startVirtualThread)
+                                () -> needsNoDownload(account), Thread::startVirtualThread)
                         .whenComplete((_, _) -> checking.decrementAndGet())
                         .thenCompose(isWanted ->
                                 isWanted

@@ -156,6 +156,7 @@ public final class FindMessages {
             return Optional.empty();
         }
         try (OpenIndexes.Lease lease = borrowed.get()) {
+            lease.noteSearch();
             RecentMail newest = lease.index().recent();
             ModSeq indexed = lease.index().indexedSeq();
             ModSeq seq =
