@@ -9,3 +9,6 @@ culver:
   imap:
     # The addresses of the load balancer, which sends those of the clients.
     proxy-protocol-from: 10.0.0.0/24
+  objects:
+    # With the component "bucket", larger messages move within a day.
+    early-kibibytes: 128

@@ -9,3 +9,6 @@ culver:
     proxy-protocol-from: 10.0.0.0/24
   site:
     history: 35d
+  objects:
+    # With the component "bucket", larger messages move within a day.
+    early-kibibytes: 128

@@ -13,6 +13,7 @@ import io.culver.node.objects.access.ObjectEnvironment;
 import io.culver.node.objects.access.ParcelRecords;
 import io.culver.node.objects.domain.Installation;
 import io.culver.node.objects.move.Collector;
+import io.culver.node.objects.move.LargeMail;
 import io.culver.node.objects.move.MoveRounds;
 import io.culver.node.objects.move.Mover;
 import io.culver.node.objects.move.MoverPorts;
@@ -38,12 +39,14 @@ public final class ObjectStorage implements OutsideContents, AutoCloseable {
 
     private final ObjectEnvironment environment;
     private final ObjectReaders readers;
+    private final LargeMail large;
     private final List<Thread> background = new CopyOnWriteArrayList<>();
 
     /** Sends no request yet. */
     public ObjectStorage(ObjectEnvironment environment) {
         this.environment = environment;
-        readers = new ObjectReaders(environment);
+        large = new LargeMail(environment);
+        readers = new ObjectReaders(environment, large::note);
     }
 
     /** Fails with {@link UnusableStoreException} if the store has mail that only a bucket has. */
@@ -108,6 +111,9 @@ public final class ObjectStorage implements OutsideContents, AutoCloseable {
                                     .log("Rows of moved mail are kept"));
         }
         background.add(rounds.start(work.moving()));
+        if (environment.config().large().isPresent()) {
+            background.add(rounds.start(work.noting(large)));
+        }
         return new ObjectCommands(
                 environment,
                 ports,

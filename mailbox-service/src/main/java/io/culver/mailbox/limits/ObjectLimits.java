@@ -42,6 +42,18 @@ public final class ObjectLimits {
      */
     public static final int PATIENCE = 4;
 
+    /**
+     * How long a large message waits for further ones. With a round of six hours, it moves within a
+     * day.
+     */
+    public static final Duration EARLY = Duration.ofHours(17);
+
+    /**
+     * Accounts with new large mail that a node remembers. That of others moves at their weekly
+     * visit.
+     */
+    public static final int NOTED_ACCOUNTS = 100_000;
+
     /** A parcel is rewritten if this part of it has expired: a quarter. */
     public static final int EXPIRED_SHARE = 4;
 

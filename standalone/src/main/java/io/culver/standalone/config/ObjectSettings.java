@@ -13,6 +13,7 @@ public record ObjectSettings(
         @Property(name = "culver.objects.single-copy") boolean singleCopy,
         @Property(name = "culver.objects.keys") String keys,
         @Property(name = "culver.objects.mebibytes-per-second") int mebibytesPerSecond,
+        @Property(name = "culver.objects.early-kibibytes") int earlyKibibytes,
         @Property(name = "culver.objects.after") Duration after,
         @Property(name = "culver.objects.settle") Duration settle,
         @Property(name = "culver.objects.delete-after") Duration deleteAfter,

@@ -53,6 +53,7 @@ public final class Buckets {
                             settings.audit(),
                             settings.round());
             DataSize rate = DataSize.ofMebibytes(Math.max(0, settings.mebibytesPerSecond()));
+            Optional<DataSize> large = large(settings.earlyKibibytes());
             List<Bucket> buckets =
                     Stream.concat(first.stream(), second.stream())
                             .<Bucket>map(it -> new S3Bucket(it, clock))
@@ -64,7 +65,8 @@ public final class Buckets {
                             times,
                             settings.deleteRows(),
                             settings.singleCopy(),
-                            rate));
+                            rate,
+                            large));
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException("culver.objects: " + e.getMessage(), e);
         }
@@ -160,5 +162,13 @@ public final class Buckets {
         } catch (IOException _) {
             return Optional.empty();
         }
+    }
+
+    private static Optional<DataSize> large(int kibibytes) {
+        if (kibibytes != 0 && kibibytes < 32) {
+            throw new IllegalArgumentException(
+                    "early-kibibytes must be at least 32, or 0 to move nothing early");
+        }
+        return kibibytes == 0 ? Optional.empty() : Optional.of(new DataSize(1024L * kibibytes));
     }
 }

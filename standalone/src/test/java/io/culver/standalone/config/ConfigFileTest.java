@@ -106,6 +106,7 @@ class ConfigFileTest {
                 single-copy: false
                 keys: k
                 mebibytes-per-second: 8
+                early-kibibytes: 64
                 after: 1s
                 settle: 2s
                 delete-after: 3s
@@ -270,6 +271,7 @@ class ConfigFileTest {
                             false,
                             "k",
                             8,
+                            64,
                             seconds(1),
                             seconds(2),
                             seconds(3),

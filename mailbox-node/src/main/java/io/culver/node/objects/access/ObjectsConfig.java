@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param deletesRows whether the store's own copy of moved mail is deleted
  * @param isSingleCopy whether one bucket is enough for that
  * @param rate octets that a node writes and reads back in a second
+ * @param large messages above this size move early
  */
 public record ObjectsConfig(
         List<Bucket> buckets,
@@ -22,7 +23,19 @@ public record ObjectsConfig(
         ObjectTimes times,
         boolean deletesRows,
         boolean isSingleCopy,
-        DataSize rate) {
+        DataSize rate,
+        Optional<DataSize> large) {
+    /** Without early moves. */
+    public ObjectsConfig(
+            List<Bucket> buckets,
+            SealingKeys keys,
+            ObjectTimes times,
+            boolean deletesRows,
+            boolean isSingleCopy,
+            DataSize rate) {
+        this(buckets, keys, times, deletesRows, isSingleCopy, rate, Optional.empty());
+    }
+
     public ObjectsConfig {
         buckets = List.copyOf(buckets);
         if (rate.octets() == 0) {
@@ -38,5 +51,9 @@ public record ObjectsConfig(
         return buckets.size() > 1 || isSingleCopy
                 ? Optional.empty()
                 : Optional.of("there is no second bucket, and culver.objects.single-copy is off");
+    }
+
+    public boolean isLarge(long octets) {
+        return large.isPresent() && octets > large.get().octets();
     }
 }

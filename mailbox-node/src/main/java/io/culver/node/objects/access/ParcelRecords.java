@@ -139,6 +139,25 @@ public final class ParcelRecords {
         setHint(account, SCHEDULE, ParcelCodec.SCHEDULE, Optional.of(next));
     }
 
+    /** Writes only if the schedule changes. */
+    public void changeSchedule(AccountId account, UnaryOperator<Schedule> change) {
+        try {
+            var _ =
+                    change(
+                            account,
+                            SCHEDULE,
+                            ParcelCodec.SCHEDULE,
+                            it ->
+                                    Optional.of(change.apply(it.orElse(Schedule.NEW)))
+                                            .filter(next -> !next.equals(Schedule.NEW)));
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            setSchedule(account, change.apply(Schedule.NEW));
+        }
+    }
+
     /** When unnamed objects with a prefix were last looked for. */
     public Instant collected(int prefix) {
         return findHint(NO_ACCOUNT, prefix, ParcelCodec.SCHEDULE).orElse(Schedule.NEW).audited();

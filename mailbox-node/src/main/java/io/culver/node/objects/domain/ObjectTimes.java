@@ -52,4 +52,9 @@ public record ObjectTimes(
     public Duration lease() {
         return Collections.max(List.of(abandon, ObjectLimits.LEAST_LEASE));
     }
+
+    /** How long a large message waits for further ones. */
+    public Duration early() {
+        return Collections.min(List.of(after, ObjectLimits.EARLY));
+    }
 }

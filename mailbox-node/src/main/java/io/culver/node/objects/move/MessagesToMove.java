@@ -3,19 +3,24 @@ package io.culver.node.objects.move;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.model.EmailId;
+import io.culver.node.objects.access.ObjectsConfig;
 import io.culver.node.objects.domain.Label;
 import io.culver.node.objects.domain.ObjectTimes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Chooses the messages of an account that move now. */
 final class MessagesToMove {
     private final ContentAges contentAges;
     private final ObjectTimes times;
+    private final ObjectsConfig config;
     private final Instant now;
     private final boolean isCommand;
 
@@ -34,12 +39,13 @@ final class MessagesToMove {
      */
     MessagesToMove(
             ContentAges contentAges,
-            ObjectTimes times,
+            ObjectsConfig config,
             Instant now,
             boolean isCommand,
             long scanned) {
         this.contentAges = contentAges;
-        this.times = times;
+        this.config = config;
+        times = config.times();
         this.now = now;
         this.isCommand = isCommand;
         othersFrom = scanned;
@@ -93,12 +99,30 @@ final class MessagesToMove {
                 visit.dueAt(due);
             }
         }
+        Set<EmailId> early = early(unnamed, visit);
         Instant old = isDue ? now.minus(times.after()) : Instant.MIN;
         return unnamed.stream()
                 .filter(it ->
                         contentAges.contains(it)
-                                ? !contentAges.since(it).isAfter(old)
+                                ? early.contains(it) || !contentAges.since(it).isAfter(old)
                                 : it.value() >= othersFrom && it.value() < othersTo)
                 .toList();
+    }
+
+    /** All large messages, once the first has waited. */
+    private Set<EmailId> early(List<EmailId> unnamed, Visit visit) {
+        Set<EmailId> large =
+                unnamed.stream()
+                        .filter(it ->
+                                contentAges.contains(it) && config.isLarge(contentAges.octets(it)))
+                        .collect(Collectors.toSet());
+        Optional<Instant> due =
+                large.stream()
+                        .map(contentAges::since)
+                        .min(Comparator.naturalOrder())
+                        .map(it -> it.plus(times.early()))
+                        .filter(it -> it.isAfter(now) && !isCommand);
+        due.ifPresent(visit::dueAt);
+        return due.isPresent() ? Set.of() : large;
     }
 }

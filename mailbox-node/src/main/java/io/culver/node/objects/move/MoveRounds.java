@@ -61,6 +61,11 @@ public final class MoveRounds {
                 .firstAfter(atMostRound(ObjectLimits.FIRST_ROUND));
     }
 
+    public Round noting(LargeMail large) {
+        return Round.every(
+                atMostRound(ObjectLimits.CHECK_INTERVAL), "large-mail", _ -> large.store());
+    }
+
     /** Checks the buckets. Reads of old mail depend on the result. */
     public Round checking(Runnable afterEach) {
         return Round.every(

@@ -133,7 +133,7 @@ public final class Mover {
         var toMove =
                 new MessagesToMove(
                         contentAges,
-                        environment.times(),
+                        environment.config(),
                         begun.orElse(now),
                         begun.isPresent(),
                         schedule.scanned());
@@ -143,12 +143,28 @@ public final class Mover {
         var partitions = new Partitions(visit, toMove, isAudit, !isDeleted);
         environment.keys().reseal(account);
         partitions.visitAll();
+        Instant audited = isAudit ? now : schedule.audited();
         environment
                 .records()
-                .setSchedule(
+                .changeSchedule(
                         account,
-                        new Schedule(
-                                visit.due(), isAudit ? now : schedule.audited(), toMove.scanned()));
+                        stored ->
+                                new Schedule(
+                                        nextVisit(visit, schedule, stored),
+                                        audited,
+                                        toMove.scanned()));
+    }
+
+    /**
+     * {@link LargeMail} may have come during the visit. It then changes the schedule, if there is
+     * one.
+     */
+    private Instant nextVisit(Visit visit, Schedule before, Schedule stored) {
+        if (environment.config().large().isPresent()
+                && (!stored.equals(before) || stored.equals(Schedule.NEW))) {
+            visit.dueAt(environment.now().plus(environment.times().early()));
+        }
+        return visit.due();
     }
 
     /** The partitions of one visit. */

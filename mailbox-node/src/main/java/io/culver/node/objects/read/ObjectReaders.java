@@ -4,8 +4,10 @@ import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.search.LargeFiles;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
+import io.culver.model.DataSize;
 import io.culver.node.objects.access.ObjectEnvironment;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 
 /** Creates the objects that read from the buckets. */
 public final class ObjectReaders {
@@ -20,6 +22,11 @@ public final class ObjectReaders {
 
     /** Reads nothing yet. */
     public ObjectReaders(ObjectEnvironment environment) {
+        this(environment, (_, _) -> {});
+    }
+
+    /** The same, where {@code onNew} gets the size of each content that is stored in chunks. */
+    public ObjectReaders(ObjectEnvironment environment, BiConsumer<AccountId, DataSize> onNew) {
         Executor threads = environment.threads();
         long octets =
                 Math.max(LEAST_OCTETS, Runtime.getRuntime().maxMemory() / ObjectLimits.HEAP_SHARE);
@@ -37,7 +44,7 @@ public final class ObjectReaders {
         Store rows = environment.store();
         var reader = new ParcelReader(environment, labels, reads, ranges, ahead);
         var blobs = new ParcelBlobs(rows.blobs(), labels, reader::read, ahead);
-        var metas = new ParcelMetas(rows.messages(), new WholeMetas(labels, reader, blobs));
+        var metas = new ParcelMetas(rows.messages(), new WholeMetas(labels, reader, blobs), onNew);
         store = rows.withContents(metas, blobs);
         files = new BucketFiles(environment, labels, reads, ranges);
     }

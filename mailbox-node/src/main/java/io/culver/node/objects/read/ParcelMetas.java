@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * The metas of the store's rows. For callers that need whole headers, those of old mail come from
  * parcels.
  */
-record ParcelMetas(MessageStore rows, WholeMetas parcels) implements MessageStore {
+record ParcelMetas(MessageStore rows, WholeMetas parcels, BiConsumer<AccountId, DataSize> onNew)
+        implements MessageStore {
     @Override
     public MetaPage get(AccountId account, List<EmailId> ids, Set<MetaPart> parts) {
         MetaPage page = rows.get(account, ids, parts);
@@ -41,6 +43,7 @@ record ParcelMetas(MessageStore rows, WholeMetas parcels) implements MessageStor
     @Override
     public void put(AccountId account, EmailId id, MessageMeta meta) {
         rows.put(account, id, meta);
+        onNew.accept(account, meta.size());
     }
 
     @Override
@@ -51,11 +54,13 @@ record ParcelMetas(MessageStore rows, WholeMetas parcels) implements MessageStor
     @Override
     public void put(AccountId account, NewContent content) {
         rows.put(account, content);
+        onNew.accept(account, content.meta().size());
     }
 
     @Override
     public void putAll(AccountId account, List<NewContent> contents, boolean isImport) {
         rows.putAll(account, contents, isImport);
+        contents.forEach(it -> onNew.accept(account, it.meta().size()));
     }
 
     @Override
