@@ -134,8 +134,7 @@ public final class AccountSections {
                     "intents/SLICE",
                     Section.ACCOUNT_ID,
                     "its unfinished operation, as in `intent.proto`",
-                    new Bound(
-                            "few", "a 1,024th of the accounts that were deleted, renamed or moved"),
+                    new Bound("few", "about 64; then they are merged into one"),
                     Fate.ofAccount(
                             Fate.Standby.LOCAL,
                             Fate.Pack.STAYS,

@@ -96,7 +96,7 @@ public final class MailTables {
                             List.of("LOG_POSITION"),
                             new Bound(
                                     "a 1,024th of the accounts that wait for the spam filter, a standby or a receiver of 0.3",
-                                    "those served in three hours"),
+                                    "about 64; then they are merged into one"),
                             Fate.ofAccount(
                                     SHIPPED, STAYS, Erasure.byTopic("when it is next served"))),
                     new StoredTable(

@@ -73,6 +73,13 @@ class CqlRulesTest {
             return cql.contains(" IF ");
         }
 
+        /** ADR 0103 */
+        boolean mergesTombstones() {
+            return name.equals("ALL_DEAD")
+                    && cql.matches(
+                            "DELETE FROM (log_position|registry) USING TIMESTAMP :written .*");
+        }
+
         boolean isPartOfABatch() {
             return name.endsWith("_IN_BATCH");
         }
@@ -152,7 +159,9 @@ class CqlRulesTest {
                     .forEach(table ->
                             assertEquals(
                                     CONDITIONAL.contains(table),
-                                    statement.isConditional() || statement.isPartOfABatch(),
+                                    statement.isConditional()
+                                            || statement.isPartOfABatch()
+                                            || statement.mergesTombstones(),
                                     statement::toString));
         }
     }
@@ -229,7 +238,7 @@ class CqlRulesTest {
     }
 
     @Test
-    void usesNoTtlAndTimestampsOnlyToMoveMetas() {
+    void usesNoTtlAndTimestampsOnlyToMoveMetasOrMergeTombstones() {
         for (Statement statement : statements) {
             String cql = statement.cql.toUpperCase(Locale.ROOT);
             assertFalse(cql.contains("TTL"), statement::toString);
@@ -239,7 +248,10 @@ class CqlRulesTest {
                             && statement
                                     .written()
                                     .anyMatch(Set.of("message_meta", "slim_meta")::contains);
-            assertEquals(movesMeta, cql.contains("USING "), statement::toString);
+            assertEquals(
+                    movesMeta || statement.mergesTombstones(),
+                    cql.contains("USING "),
+                    statement::toString);
             assertFalse(cql.matches(".*\\bSTATIC\\b.*"), statement::toString);
         }
     }

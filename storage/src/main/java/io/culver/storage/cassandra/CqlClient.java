@@ -28,6 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -141,11 +142,36 @@ public final class CqlClient implements AutoCloseable {
 
     /** Passes the rows of a table, or of a range of its tokens, to a visitor, page by page. */
     public void scan(BoundStatement select, Consumer<Row> visitor) {
-        forEachRow(
-                session.executeAsync(
-                        select.setExecutionProfileName(Connector.SCAN).setIdempotent(true)),
+        forEachRow(beginScan(select), Connector.SCAN_TIMEOUT.plus(SLACK), visitor);
+    }
+
+    /** As {@link #scan}. Returns whether Cassandra has warned that it passed many tombstones. */
+    public boolean scanQueue(BoundStatement select, Consumer<Row> visitor) {
+        var hasWarned = new AtomicBoolean();
+        forEachPage(
+                beginScan(select),
                 Connector.SCAN_TIMEOUT.plus(SLACK),
-                visitor);
+                page -> {
+                    hasWarned.compareAndSet(
+                            false,
+                            page.getExecutionInfo().getWarnings().stream()
+                                    .anyMatch(it -> it.contains("tombstone")));
+                    page.currentPage().forEach(visitor);
+                });
+        return hasWarned.get();
+    }
+
+    private CompletionStage<AsyncResultSet> beginScan(BoundStatement select) {
+        return session.executeAsync(
+                select.setExecutionProfileName(Connector.SCAN).setIdempotent(true));
+    }
+
+    /**
+     * A timestamp before this one. It is not ahead of this node's clock, as Paxos forgets a ballot
+     * from the future after some hours.
+     */
+    public long timestampBefore(long written) {
+        return Math.min(written - 1, session.getContext().getTimestampGenerator().next());
     }
 
     /**
@@ -174,11 +200,18 @@ public final class CqlClient implements AutoCloseable {
 
     private void forEachRow(
             CompletionStage<AsyncResultSet> answer, Duration patience, Consumer<Row> visitor) {
+        forEachPage(answer, patience, page -> page.currentPage().forEach(visitor));
+    }
+
+    private void forEachPage(
+            CompletionStage<AsyncResultSet> answer,
+            Duration patience,
+            Consumer<AsyncResultSet> visitor) {
         AsyncResultSet page = page(answer, patience);
-        page.currentPage().forEach(visitor);
+        visitor.accept(page);
         while (page.hasMorePages()) {
             page = page(page.fetchNextPage(), patience);
-            page.currentPage().forEach(visitor);
+            visitor.accept(page);
         }
     }
 

@@ -3,8 +3,10 @@ package io.culver.accounts.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
+import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
@@ -54,6 +56,18 @@ final class RegistryTable implements Registry {
             SELECT name, value FROM registry WHERE section = :section AND name > :name LIMIT :most
             """;
 
+    private static final String WRITTEN =
+            """
+            SELECT WRITETIME(value) AS written FROM registry WHERE section = :section AND name = :name
+            """;
+    private static final String ALL_DEAD =
+            """
+            DELETE FROM registry USING TIMESTAMP :written WHERE section = :section
+            """;
+
+    /** One deletion of an intent in so many merges the tombstones of its section. */
+    private static final int ONE_IN = 64;
+
     /**
      * Concurrent rounds of Paxos on one partition abort each other, so a node's writers take turns.
      */
@@ -70,6 +84,8 @@ final class RegistryTable implements Registry {
     private final PreparedStatement scan;
     private final PreparedStatement find;
     private final PreparedStatement list;
+    private final PreparedStatement written;
+    private final PreparedStatement allDead;
 
     RegistryTable(CqlClient client) {
         this.client = client;
@@ -80,6 +96,8 @@ final class RegistryTable implements Registry {
         scan = client.prepare(SCAN);
         find = client.prepare(FIND);
         list = client.prepare(LIST);
+        written = client.prepare(WRITTEN);
+        allDead = client.prepare(ALL_DEAD);
     }
 
     @Override
@@ -111,7 +129,36 @@ final class RegistryTable implements Registry {
 
     @Override
     public boolean delete(Row expected) {
-        return write(expected, bound(delete, expected));
+        boolean merges =
+                AccountSections.INTENTS.has(expected.section())
+                        && Math.floorMod(expected.name().hashCode(), ONE_IN) == 0;
+        Optional<Long> timestamp = merges ? timestamp(expected) : Optional.empty();
+        boolean isDeleted = write(expected, bound(delete, expected));
+        timestamp.ifPresent(it -> mergeTombstones(expected.section(), it));
+        return isDeleted;
+    }
+
+    private Optional<Long> timestamp(Row row) {
+        return client.row(written.bind(row.section(), row.name()).setIdempotent(true))
+                .map(it -> it.getLong("written"));
+    }
+
+    /**
+     * Rounds list each section of intents every minute. If it is empty, nothing is alive that is
+     * older than a row which it had. ADR 0103
+     */
+    private void mergeTombstones(String section, long ofFormerRow) {
+        try {
+            if (list(section, "", 1).isEmpty()) {
+                client.row(
+                        allDead.bind()
+                                .setString("section", section)
+                                .setLong("written", client.timestampBefore(ofFormerRow))
+                                .setIdempotent(true));
+            }
+        } catch (MailException _) {
+            // A later deletion merges them.
+        }
     }
 
     private boolean write(Row row, BoundStatement statement) {

@@ -12,6 +12,7 @@ import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
+import io.culver.storage.cassandra.CasOutcome;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.VersionMark;
@@ -27,8 +28,9 @@ import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 
 /**
- * Table {@code log_position}: one partition per receiver and slice. Written conditionally only.
- * Reads are at LOCAL_QUORUM, as the next conditional write checks them.
+ * Table {@code log_position}: one partition per receiver and slice. Rows are written conditionally
+ * only; {@link PositionTombstones} clears up after them. Reads are at LOCAL_QUORUM, as the next
+ * conditional write checks them.
  */
 final class LogPositionTable implements LogPositions {
     private static final String SWAP =
@@ -46,10 +48,6 @@ final class LogPositionTable implements LogPositions {
             SELECT version, turn, known_seq, part, last_base FROM log_position
             WHERE receiver = :receiver AND slice = :slice AND account_id = :account
             """;
-    private static final String LIST =
-            """
-            SELECT account_id FROM log_position WHERE receiver = :receiver AND slice = :slice
-            """;
 
     private static final String ROWS =
             """
@@ -66,7 +64,7 @@ final class LogPositionTable implements LogPositions {
     private final PreparedStatement swap;
     private final PreparedStatement delete;
     private final PreparedStatement select;
-    private final PreparedStatement list;
+    private final PositionTombstones tombstones;
     private final PreparedStatement rows;
     private final PreparedStatement someRows;
 
@@ -76,9 +74,10 @@ final class LogPositionTable implements LogPositions {
         swap = client.prepare(SWAP);
         delete = client.prepare(DELETE);
         select = client.prepare(SELECT);
-        list = client.prepare(LIST);
+
         rows = client.prepare(ROWS);
         someRows = client.prepare(SOME_ROWS);
+        tombstones = new PositionTombstones(client, this);
     }
 
     @Override
@@ -99,20 +98,48 @@ final class LogPositionTable implements LogPositions {
     @Override
     public boolean swap(
             Receiver receiver, AccountId account, Optional<UUID> expected, Stored next) {
-        return client.conditionally(
-                        of(swap, receiver, account)
-                                .setUuid("next", next.version())
-                                .setUuid("turn", next.turn())
-                                .setLong("known", next.position().known().value())
-                                .setLong("part", next.position().part())
-                                .setLong("base", next.lastBase().value())
-                                .setUuid("expected", expected.orElse(null)))
-                .isApplied();
+        return client.conditionally(swapping(receiver, account, expected, next)).isApplied();
+    }
+
+    private BoundStatement swapping(
+            Receiver receiver, AccountId account, Optional<UUID> expected, Stored next) {
+        return of(swap, receiver, account)
+                .setUuid("next", next.version())
+                .setUuid("turn", next.turn())
+                .setLong("known", next.position().known().value())
+                .setLong("part", next.position().part())
+                .setLong("base", next.lastBase().value())
+                .setUuid("expected", expected.orElse(null));
+    }
+
+    /**
+     * Gives rows of one slice new timestamps, unless they have changed meanwhile. Fails unless that
+     * is certain.
+     */
+    void rewrite(Receiver receiver, List<Row> live) {
+        live.stream()
+                .map(it ->
+                        swapping(
+                                receiver,
+                                account(it),
+                                Optional.of(stored(it).version()),
+                                stored(it)))
+                .gather(Gatherers.windowFixed(DELETED_TOGETHER))
+                .flatMap(it -> apply(it).stream())
+                .forEach(CasOutcome::isApplied);
+    }
+
+    private static AccountId account(Row row) {
+        return new AccountId(Columns.uuid(row, "account_id"));
     }
 
     @Override
     public boolean delete(Receiver receiver, AccountId account, UUID expected) {
-        return client.conditionally(deletion(receiver, account, expected)).isApplied();
+        boolean isDeleted = client.conditionally(deletion(receiver, account, expected)).isApplied();
+        if (isDeleted && PositionTombstones.isDueAfter(expected)) {
+            tombstones.merge(receiver, receiver.sliceOf(account));
+        }
+        return isDeleted;
     }
 
     private BoundStatement deletion(Receiver receiver, AccountId account, UUID expected) {
@@ -136,17 +163,26 @@ final class LogPositionTable implements LogPositions {
                                 "accounts",
                                 accounts.stream().map(AccountId::value).toList(),
                                 UUID.class);
-        List<BoundStatement> deletions =
-                read(read).stream()
-                        .filter(it -> isDone.test(it.getKey(), it.getValue()))
-                        .map(it -> deletion(receiver, it.getKey(), it.getValue().version()))
+        List<Row> done =
+                client.rows(read.setIdempotent(true)).stream()
+                        .filter(it -> isDone.test(account(it), stored(it)))
                         .toList();
-        var batch = BatchStatement.newInstance(DefaultBatchType.UNLOGGED).addAll(deletions);
-        if (deletions.size() < 2 || !client.conditionally(batch.setIdempotent(false)).isApplied()) {
-            for (BoundStatement one : deletions) {
-                var _ = client.conditionally(one);
-            }
+        var _ =
+                apply(
+                        done.stream()
+                                .map(it -> deletion(receiver, account(it), stored(it).version()))
+                                .toList());
+        if (done.stream().anyMatch(it -> PositionTombstones.isDueAfter(stored(it).version()))) {
+            tombstones.merge(receiver, receiver.sliceOf(accounts.getFirst()));
         }
+    }
+
+    /** Together, or else one by one. */
+    private List<CasOutcome> apply(List<BoundStatement> writes) {
+        var batch = BatchStatement.newInstance(DefaultBatchType.UNLOGGED).addAll(writes);
+        return writes.size() > 1 && client.conditionally(batch.setIdempotent(false)).isApplied()
+                ? List.of(CasOutcome.APPLIED)
+                : writes.stream().map(client::conditionally).toList();
     }
 
     @Override
@@ -155,31 +191,29 @@ final class LogPositionTable implements LogPositions {
         Map<AccountId, Stored> found = new LinkedHashMap<>();
         receiver.slices().stream()
                 .filter(slices)
-                .map(slice -> of(rows, receiver, slice))
-                .gather(Gatherers.mapConcurrent(ReceiverLimits.SLICES_AT_ONCE, this::read))
+                .gather(
+                        Gatherers.mapConcurrent(
+                                ReceiverLimits.SLICES_AT_ONCE, it -> read(receiver, it)))
                 .flatMap(List::stream)
                 .limit(limit)
                 .forEach(it -> found.put(it.getKey(), it.getValue()));
         return found;
     }
 
-    private List<Map.Entry<AccountId, Stored>> read(BoundStatement query) {
+    private List<Map.Entry<AccountId, Stored>> read(Receiver receiver, DirectorySlice slice) {
         List<Map.Entry<AccountId, Stored>> found = new ArrayList<>();
-        client.scan(
-                query,
-                row ->
-                        found.add(
-                                Map.entry(
-                                        new AccountId(Columns.uuid(row, "account_id")),
-                                        stored(row))));
+        if (client.scanQueue(
+                of(rows, receiver, slice),
+                row -> found.add(Map.entry(account(row), stored(row))))) {
+            tombstones.merge(receiver, slice); // earlier versions have left them
+        }
+        found.removeIf(it -> PositionTombstones.isMarker(it.getKey()));
         return found;
     }
 
     @Override
     public void forEach(Receiver receiver, DirectorySlice slice, Consumer<AccountId> visitor) {
-        client.scan(
-                of(list, receiver, slice),
-                row -> visitor.accept(new AccountId(Columns.uuid(row, "account_id"))));
+        read(receiver, slice).forEach(it -> visitor.accept(it.getKey()));
     }
 
     private static BoundStatement of(
@@ -188,8 +222,7 @@ final class LogPositionTable implements LogPositions {
                 .setUuid("account", account.value());
     }
 
-    private static BoundStatement of(
-            PreparedStatement statement, Receiver receiver, DirectorySlice slice) {
+    static BoundStatement of(PreparedStatement statement, Receiver receiver, DirectorySlice slice) {
         return statement
                 .bind()
                 .setInt("receiver", receiver.number())
