@@ -285,3 +285,16 @@ tests:
             exp_annotations:
               summary: Push services refuse many pushes
               runbook: docs/reference/jmap.md#refused-pushes
+  - name: CulverTablesUntuned waits for 1h
+    interval: 1m
+    input_series:
+      - {series: 'culver_cassandra_untuned_tables{job="culver"}', values: '4x70'}
+    alert_rule_test:
+      - {alertname: CulverTablesUntuned, eval_time: 50m, exp_alerts: []}
+      - alertname: CulverTablesUntuned
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver}
+            exp_annotations:
+              summary: "Deleted mail stays on Cassandra's disks: run 'culver cluster tune', for which Culver's role needs ALTER"
+              runbook: docs/operating/cassandra.md#compaction

@@ -247,6 +247,14 @@ groups:
         annotations:
           summary: "Copies of search indexes were unusable"
           runbook: docs/operating/repair.md#discarded-index-copies
+      - alert: CulverTablesUntuned
+        expr: >-
+          max by (job) (culver_cassandra_untuned_tables) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Deleted mail stays on Cassandra's disks: run 'culver cluster tune', for which Culver's role needs ALTER"
+          runbook: docs/operating/cassandra.md#compaction
       - alert: CulverExpiredDataStays
         expr: >-
           increase(culver_sweeper_failures_total[1d]) > 0

@@ -3,6 +3,7 @@ package io.culver.node.cluster;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.round.Round;
 import io.culver.mailbox.watch.Watches;
 import io.culver.node.api.Caller;
 import io.culver.node.api.Commands;
@@ -32,11 +33,12 @@ public record ClusterTopic(
         Surroundings process,
         Function<Caller, OpenTasks> openTasks,
         Optional<ObjectCommands> objects,
-        Supplier<Optional<Instant>> lastBackup)
+        Supplier<Optional<Instant>> lastBackup,
+        Optional<UntunedTables> untuned)
         implements Topic {
     public static final Commands<ClusterTopic> COMMANDS =
             new Commands<>(
-                    List.of(AdoptStore.class, ShowCluster.class),
+                    List.of(AdoptStore.class, ShowCluster.class, TuneTables.class),
                     Map.of("cluster", "Shows the state of the cluster."));
 
     public static ClusterTopic of(
@@ -54,6 +56,16 @@ public record ClusterTopic(
                 process,
                 tasks::openFor,
                 objects.configured(),
-                () -> LastBackup.of(core.accounts().store().registry()).map(LastBackup::begun));
+                () -> LastBackup.of(core.accounts().store().registry()).map(LastBackup::begun),
+                core.mail()
+                        .store()
+                        .blobs()
+                        .compaction()
+                        .map(it -> new UntunedTables(it, core.node().meters())));
+    }
+
+    @Override
+    public List<Round> rounds() {
+        return untuned.map(UntunedTables::round).stream().toList();
     }
 }

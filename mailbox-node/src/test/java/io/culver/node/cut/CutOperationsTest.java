@@ -33,7 +33,9 @@ class CutOperationsTest {
                     "search verify",
                     "likewise",
                     "receiver test",
-                    "only calls the receiver");
+                    "only calls the receiver",
+                    "cluster tune",
+                    "changes options of tables, and no row");
 
     @TempDir Path folder;
 

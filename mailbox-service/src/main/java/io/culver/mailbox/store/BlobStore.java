@@ -7,6 +7,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.Compaction;
 import io.culver.storage.FileScrub;
 import java.util.Collection;
 import java.util.HashMap;
@@ -103,4 +104,9 @@ public interface BlobStore {
      * {@link #deleteOctets} looks in one place.
      */
     default void deleteBesideMetas(AccountId account, Collection<EmailId> messages) {}
+
+    /** Absent if the store needs no operator for that. */
+    default Optional<Compaction> compaction() {
+        return Optional.empty();
+    }
 }

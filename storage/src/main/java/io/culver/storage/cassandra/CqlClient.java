@@ -14,6 +14,7 @@ import com.datastax.oss.driver.api.core.metadata.NodeState;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.storage.Compaction;
 import io.culver.storage.StorageLimit;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.WritePermit;
@@ -123,6 +124,10 @@ public final class CqlClient implements AutoCloseable {
                 Objects.toString(node.getDatacenter(), ""),
                 Objects.toString(node.getRack(), ""),
                 !isDown);
+    }
+
+    public Compaction compaction() {
+        return new MailCompaction(session, session.getKeyspace().orElseThrow().asInternal());
     }
 
     public PreparedStatement prepare(String cql) {

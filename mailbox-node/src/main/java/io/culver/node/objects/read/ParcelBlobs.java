@@ -10,6 +10,7 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.objects.domain.Label;
 import io.culver.node.objects.domain.Parcel;
+import io.culver.storage.Compaction;
 import io.culver.storage.FileScrub;
 import java.util.Collections;
 import java.util.HashMap;
@@ -217,5 +218,10 @@ public final class ParcelBlobs implements BlobStore {
     @Override
     public void deleteOctets(AccountId account, Map<EmailId, Blob> messages) {
         rows.deleteOctets(account, messages);
+    }
+
+    @Override
+    public Optional<Compaction> compaction() {
+        return rows.compaction();
     }
 }

@@ -10,11 +10,13 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.Compaction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -153,5 +155,10 @@ final class CassandraBlobStore implements BlobStore {
     @Override
     public void deleteBesideMetas(AccountId account, Collection<EmailId> messages) {
         metas.deleteOctets(account, metas.withOctets(account, messages));
+    }
+
+    @Override
+    public Optional<Compaction> compaction() {
+        return Optional.of(table.compaction());
     }
 }
