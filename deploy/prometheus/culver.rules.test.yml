@@ -298,3 +298,42 @@ tests:
             exp_annotations:
               summary: "Deleted mail stays on Cassandra's disks: run 'culver cluster tune', for which Culver's role needs ALTER"
               runbook: docs/operating/cassandra.md#compaction
+  - name: CulverRoundFails waits for 30m
+    interval: 1m
+    input_series:
+      - {series: 'culver_round_failing{instance="a", round="sweep"}', values: '1x20 0 1x40'}
+    alert_rule_test:
+      - {alertname: CulverRoundFails, eval_time: 40m, exp_alerts: []}
+      - alertname: CulverRoundFails
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, round: sweep}
+            exp_annotations:
+              summary: "The round sweep fails at a"
+              runbook: docs/operating/repair.md#late-or-failing-rounds
+  - name: CulverRoundLate waits for 10m
+    interval: 1m
+    input_series:
+      - {series: 'culver_round_late_seconds{instance="a", round="sweep"}', values: '0+60x80'}
+    alert_rule_test:
+      - {alertname: CulverRoundLate, eval_time: 65m, exp_alerts: []}
+      - alertname: CulverRoundLate
+        eval_time: 75m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, round: sweep}
+            exp_annotations:
+              summary: "The round sweep is late at a"
+              runbook: docs/operating/repair.md#late-or-failing-rounds
+  - name: CulverPurgesLate waits for 12h
+    interval: 1m
+    input_series:
+      - {series: 'search_purge_checks_total{instance="a"}', values: '0 1x1500'}
+    alert_rule_test:
+      - {alertname: CulverPurgesLate, eval_time: 20h, exp_alerts: []}
+      - alertname: CulverPurgesLate
+        eval_time: 25h
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "Search indexes keep the text of deleted mail at a"
+              runbook: docs/operating/repair.md#late-or-failing-rounds

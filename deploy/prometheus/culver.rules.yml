@@ -255,6 +255,30 @@ groups:
         annotations:
           summary: "Deleted mail stays on Cassandra's disks: run 'culver cluster tune', for which Culver's role needs ALTER"
           runbook: docs/operating/cassandra.md#compaction
+      - alert: CulverRoundFails
+        expr: >-
+          culver_round_failing == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The round {{ $labels.round }} fails at {{ $labels.instance }}"
+          runbook: docs/operating/repair.md#late-or-failing-rounds
+      - alert: CulverRoundLate
+        expr: >-
+          culver_round_late_seconds > 3600 unless culver_round_failing == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The round {{ $labels.round }} is late at {{ $labels.instance }}"
+          runbook: docs/operating/repair.md#late-or-failing-rounds
+      - alert: CulverPurgesLate
+        expr: >-
+          increase(search_purge_checks_total[12h]) == 0 or increase(search_purge_failures_total[5h]) > 0
+        for: 12h
+        labels: {severity: warning}
+        annotations:
+          summary: "Search indexes keep the text of deleted mail at {{ $labels.instance }}"
+          runbook: docs/operating/repair.md#late-or-failing-rounds
       - alert: CulverExpiredDataStays
         expr: >-
           increase(culver_sweeper_failures_total[1d]) > 0

@@ -40,7 +40,7 @@ final class RenewalRound {
     }
 
     Round round() {
-        return Round.every(PERIOD, "renewals", this::pass).firstAfter(PERIOD);
+        return Round.every(PERIOD, "renewals", this::pass).lengthy().firstAfter(PERIOD);
     }
 
     private void pass(Pass pass) {

@@ -94,6 +94,7 @@ public record DomainTopic(
         return List.of(
                 Round.every(Journal.BETWEEN_EXPIRIES, "old-audit-lines", this::expire),
                 Round.every(DomainLimits.BETWEEN_SETTLINGS, "ledgers", this::settle)
+                        .lengthy()
                         .firstAfter(DomainLimits.BETWEEN_SETTLINGS));
     }
 

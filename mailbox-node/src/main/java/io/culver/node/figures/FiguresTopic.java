@@ -63,7 +63,7 @@ public final class FiguresTopic implements Topic {
         Duration period = FigureLimits.BETWEEN_REPORTS;
         return List.of(
                 Round.every(period, "figures", this::report).firstAfter(period),
-                Round.every(period, "account-totals", this::count).firstAfter(period));
+                Round.every(period, "account-totals", this::count).lengthy().firstAfter(period));
     }
 
     private void report(Pass pass) {

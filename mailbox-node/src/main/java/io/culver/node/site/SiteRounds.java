@@ -99,13 +99,14 @@ final class SiteRounds {
         if (site.installation().isPresent() && !isStarted.getAndSet(true)) {
             Duration pause = node.config().pause();
             List.of(
-                            Round.every(pause, "site-pass", this::pass).urgent(),
-                            Round.every(pause, "site-comparison", this::compare).urgent(),
+                            Round.every(pause, "site-pass", this::pass).lengthy().urgent(),
+                            Round.every(pause, "site-comparison", this::compare).lengthy().urgent(),
                             Round.every(SiteLimits.RECEIVERS, "site-receivers", this::moveReceivers)
                                     .urgent(),
                             Round.every(SiteLimits.BETWEEN_READS, "site-fence", this::fence)
                                     .urgent(),
-                            Round.every(Duration.ofMinutes(1), "site-numbers", this::skipAll))
+                            Round.every(Duration.ofMinutes(1), "site-numbers", this::skipAll)
+                                    .lengthy())
                     .forEach(node.core().node().rounds()::start);
         }
     }

@@ -6,6 +6,7 @@ import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.SweepShare;
 import io.culver.mailbox.work.Step;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,6 +23,9 @@ public final class Pass {
 
     /** The index of the slice at which the next walk begins. */
     private int position;
+
+    private volatile Duration allowed = Duration.ZERO;
+    private volatile Duration behind = Duration.ZERO;
 
     Pass(Peers peers, Pause pause) {
         this.peers = peers;
@@ -73,6 +77,26 @@ public final class Pass {
      */
     public void nextAfter(Duration time) {
         next = Optional.of(time);
+    }
+
+    /**
+     * Sets how long a pass may take before the round is late, if that is longer than its period.
+     */
+    public void mayTake(Duration time) {
+        allowed = time;
+    }
+
+    /** For a round whose passes are steps of a timetable: by how much it has fallen behind. */
+    public void fallsBehind(Duration time) {
+        behind = time;
+    }
+
+    /** By how much the round is late, if it has been trying for this long. */
+    Duration lateness(Duration trying, Duration period) {
+        return Collections.max(
+                List.of(
+                        Duration.ZERO,
+                        behind.plus(trying).minus(Collections.max(List.of(allowed, period)))));
     }
 
     Optional<Duration> takeNext() {

@@ -43,4 +43,10 @@ public record Round(
     public Round waitingBy(Pause own) {
         return new Round(name, work, first, period, isUrgent, Optional.of(own));
     }
+
+    /** For work on all accounts: it is late only after a day. */
+    public Round lengthy() {
+        Consumer<Pass> allowing = pass -> pass.mayTake(Duration.ofDays(1));
+        return new Round(name, allowing.andThen(work), first, period, isUrgent, pause);
+    }
 }

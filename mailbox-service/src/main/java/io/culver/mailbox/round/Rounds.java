@@ -3,9 +3,12 @@ package io.culver.mailbox.round;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -47,7 +50,10 @@ public final class Rounds {
         private final Pass pass;
         private final Timer passes;
         private final Counter failures;
-        private boolean isFailing;
+        private volatile boolean isFailing;
+
+        /** When the first pass since the last complete one began, in nanoseconds. */
+        private volatile OptionalLong since = OptionalLong.empty();
 
         Loop(Round round) {
             this.round = round;
@@ -64,8 +70,33 @@ public final class Rounds {
             failures = meters.counter("culver_round_failures_total", "round", round.name());
         }
 
+        private long nanos() {
+            return meters.config().clock().monotonicTime();
+        }
+
+        private long lateSeconds() {
+            long now = nanos();
+            return pass.lateness(Duration.ofNanos(now - since.orElse(now)), round.period())
+                    .toSeconds();
+        }
+
+        /** None for a second loop of the same name. */
+        private List<Gauge> gauges() {
+            if (meters.find("culver_round_failing").tag("round", round.name()).gauge() != null) {
+                return List.of();
+            }
+            return List.of(
+                    Gauge.builder("culver_round_late_seconds", this::lateSeconds)
+                            .tag("round", round.name())
+                            .register(meters),
+                    Gauge.builder("culver_round_failing", () -> isFailing ? 1 : 0)
+                            .tag("round", round.name())
+                            .register(meters));
+        }
+
         @Override
         public void run() {
+            List<Gauge> gauges = gauges();
             try {
                 waiting.forAbout(round.first());
                 while (true) {
@@ -74,6 +105,7 @@ public final class Rounds {
                 }
             } catch (CancellationException _) {
                 // The round has ended. Another node, or the next process, continues its work.
+                gauges.forEach(meters::remove);
             }
         }
 
@@ -81,10 +113,12 @@ public final class Rounds {
          * Only a pause ends the round: a cancelled call of the work is a failure like any other.
          */
         private void tryPass() {
+            since = OptionalLong.of(since.orElseGet(this::nanos));
             Executor executor = round.isUrgent() ? Runnable::run : background;
             try {
                 executor.execute(() -> round.work().accept(pass));
                 isFailing = false;
+                since = OptionalLong.empty();
             } catch (RuntimeException | OutOfMemoryError | StackOverflowError failure) {
                 waiting.forAbout(Duration.ZERO);
                 failures.increment();

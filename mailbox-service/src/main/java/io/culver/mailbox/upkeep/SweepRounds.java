@@ -109,6 +109,8 @@ public final class SweepRounds {
 
     private void takeNext(Pass pass) {
         long step = next.orElseGet(this::stepNow);
+        pass.mayTake(RetentionLimits.SWEEP_STEP.multipliedBy(DirectorySlice.COUNT / 4));
+        pass.fallsBehind(RetentionLimits.SWEEP_STEP.multipliedBy(stepNow() - step));
         take(step, pass);
         if (++taken % DirectorySlice.COUNT == 0) {
             rounds.increment();

@@ -14,6 +14,8 @@ import io.culver.mailbox.work.Workload;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.micrometer.core.instrument.MockClock;
+import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +33,8 @@ import org.junit.jupiter.api.Test;
 class RoundsTest {
     private static final Duration PERIOD = Duration.ofMinutes(5);
 
-    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final MockClock clock = new MockClock();
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry(SimpleConfig.DEFAULT, clock);
     private final Workload workload = new Workload(1, meters);
     private final List<Duration> pauses = new ArrayList<>();
     private final AtomicInteger passes = new AtomicInteger();
@@ -151,5 +154,26 @@ class RoundsTest {
         ended.release(WorkLimits.LEAST_SLOTS);
         ordinary.join();
         assertTrue(hasRun.get());
+    }
+
+    @Test
+    void isLateAndFailingUntilAPassIsComplete() {
+        List<String> seen = new ArrayList<>();
+        Consumer<Pass> work =
+                pass -> {
+                    clock.add(Duration.ofMinutes(4));
+                    pass.fallsBehind(Duration.ofMinutes(passes.get() == 4 ? 10 : 0));
+                    seen.add(
+                            gauge("culver_round_late_seconds")
+                                    + " "
+                                    + gauge("culver_round_failing"));
+                    if (passes.incrementAndGet() < 3) {
+                        throw new MailException(MailError.UNAVAILABLE, "The store is away");
+                    }
+                };
+
+        stoppingAtPause(5).run(Round.every(PERIOD, "test", work));
+
+        assertEquals(List.of("0.0 0.0", "180.0 1.0", "420.0 1.0", "0.0 0.0", "540.0 0.0"), seen);
     }
 }

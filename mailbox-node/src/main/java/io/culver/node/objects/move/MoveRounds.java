@@ -91,6 +91,7 @@ public final class MoveRounds {
     }
 
     private void moveAndCollect(Pass pass) {
+        pass.mayTake(environment.times().round());
         Instant begun = environment.now();
         try {
             environment.watch().requireSound();
