@@ -82,8 +82,8 @@
     <logback.version>1.6.8</logback.version>
     <lucene.version>10.6.0</lucene.version>
     <micrometer.version>1.18.0</micrometer.version>
-    <micronaut.core.version>4.10.26</micronaut.core.version>
-    <micronaut.version>4.10.17</micronaut.version>
+    <micronaut.core.version>4.10.31</micronaut.core.version>
+    <micronaut.version>4.10.21</micronaut.version>
     <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
     <netty.version>4.2.18.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -288,6 +288,17 @@
         <scope>import</scope>
       </dependency>
 
+      <!-- Ahead of the libraries that bring them, for CVE-2026-47857, CVE-2026-47863 and CVE-2026-49844. -->
+      <dependency>
+        <groupId>io.projectreactor</groupId>
+        <artifactId>reactor-core</artifactId>
+        <version>3.8.7</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.logging.log4j</groupId>
+        <artifactId>log4j-api</artifactId>
+        <version>2.25.5</version>
+      </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
