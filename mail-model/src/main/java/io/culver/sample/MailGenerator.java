@@ -64,6 +64,20 @@ public final class MailGenerator {
         return next(MailShape.PLAIN);
     }
 
+    /** Generates a message as providers get them today: signed, and of about 89 KB on average. */
+    public GeneratedMail nextOfToday() {
+        var today = new TodaysMail(random, prose);
+        MailShape shape = today.shape();
+        Person from = Person.any(random);
+        ThreadedMessage threaded = threads.next(messageId(from), Script.ENGLISH);
+        Header header = today.sign(header(shape, from, threaded, ZoneOffset.UTC), from.domain());
+        return new GeneratedMail(
+                shape,
+                message(header, today.body(shape)),
+                new InternalDate(threaded.sent(), ZoneOffset.UTC),
+                flags());
+    }
+
     /** Generates a message of this shape. */
     public GeneratedMail next(MailShape shape) {
         Person from =

@@ -6,6 +6,7 @@ import io.culver.perf.measure.HeapUnderLoad;
 import io.culver.perf.measure.IdleConnections;
 import io.culver.perf.measure.ImportRate;
 import io.culver.perf.measure.LargeMessages;
+import io.culver.perf.measure.MailMixture;
 import io.culver.perf.measure.MboxMail;
 import io.culver.perf.measure.Measure;
 import io.culver.perf.measure.Sizes;
@@ -83,7 +84,7 @@ final class BenchmarkRun implements Measurements {
             steps.attempt("start", OURS, () -> StartTime.measure(creator::demo, report));
         }
         startAll();
-        var mail = new BenchmarkMail();
+        var mail = new BenchmarkMail(MailMixture.chosen());
         List<byte[]> arriving = mail.messages(sizes.appends());
         List<Measure> compared = wanted(Measures.compared(sizes, arriving));
         // a quick run has time only for what is compared

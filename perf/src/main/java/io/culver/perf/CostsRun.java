@@ -8,6 +8,7 @@ import io.culver.perf.measure.DownloadRate;
 import io.culver.perf.measure.HandshakeRate;
 import io.culver.perf.measure.IdleConnections;
 import io.culver.perf.measure.IdleCrowd;
+import io.culver.perf.measure.MailMixture;
 import io.culver.perf.measure.MboxMail;
 import io.culver.perf.measure.Measure;
 import io.culver.perf.measure.MixtureRate;
@@ -90,7 +91,7 @@ final class CostsRun implements Measurements {
         CulverProcess culver = creator.culver("culver_costs", "");
         servers.add(culver);
         servers.addAll(dovecots(Dovecot.Kind.PLAIN));
-        var mail = new BenchmarkMail();
+        var mail = new BenchmarkMail(MailMixture.chosen());
         Path mbox = creator.directory().resolve("inbox.mbox");
         var _ =
                 options.mbox().isPresent()

@@ -2,6 +2,7 @@ package io.culver.perf;
 
 import io.culver.perf.measure.BenchmarkMail;
 import io.culver.perf.measure.CommandCosts;
+import io.culver.perf.measure.MailMixture;
 import io.culver.perf.report.Growth;
 import io.culver.perf.report.GrowthPlot;
 import io.culver.perf.report.Report;
@@ -49,7 +50,7 @@ final class GrowthRun implements Measurements {
     @Override
     public void measureAll(Runnable save) throws IOException, InterruptedException {
         culver.start();
-        var mail = new BenchmarkMail();
+        var mail = new BenchmarkMail(MailMixture.OLD);
         for (int size : List.of(messages / 100, messages / 10, messages)) {
             if (!importUntil(size, mail)) {
                 break;

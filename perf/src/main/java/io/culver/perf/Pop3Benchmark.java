@@ -1,6 +1,7 @@
 package io.culver.perf;
 
 import io.culver.perf.measure.BenchmarkMail;
+import io.culver.perf.measure.MailMixture;
 import io.culver.perf.measure.MboxMail;
 import io.culver.perf.server.Certificate;
 import io.culver.perf.server.CulverProcess;
@@ -55,7 +56,7 @@ public final class Pop3Benchmark {
         long octets =
                 arguments.length > 2
                         ? new MboxMail(Path.of(arguments[2])).writeMbox(mbox, MESSAGES)
-                        : new BenchmarkMail().writeMbox(mbox, MESSAGES);
+                        : new BenchmarkMail(MailMixture.chosen()).writeMbox(mbox, MESSAGES);
         Certificate certificate = Certificate.make(directory);
         InetSocketAddress own = FreePort.next();
         try (var culver =

@@ -8,6 +8,7 @@ import io.culver.perf.measure.BenchmarkMail;
 import io.culver.perf.measure.DeliveryRate;
 import io.culver.perf.measure.DownloadRate;
 import io.culver.perf.measure.FirstDownloads;
+import io.culver.perf.measure.MailMixture;
 import io.culver.perf.measure.MboxMail;
 import io.culver.perf.measure.Measure;
 import io.culver.perf.measure.Sizes;
@@ -63,7 +64,7 @@ final class WaitsRun implements Measurements {
     private final Sizes sizes;
     private final Report report = Report.withTargets(WaitsTargets::of);
     private final Steps steps = new Steps(report, Duration.ofHours(2));
-    private final BenchmarkMail generated = new BenchmarkMail();
+    private final BenchmarkMail generated = new BenchmarkMail(MailMixture.chosen());
     private final List<byte[]> arriving;
     private final Optional<MboxMail> given;
     private final List<MailServer> running = new ArrayList<>();

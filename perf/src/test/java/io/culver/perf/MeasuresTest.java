@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.perf.measure.BenchmarkMail;
 import io.culver.perf.measure.CommandCosts;
 import io.culver.perf.measure.CommandRate;
+import io.culver.perf.measure.MailMixture;
 import io.culver.perf.measure.Measure;
 import io.culver.perf.measure.Sizes;
 import io.culver.perf.report.Growth;
@@ -32,7 +33,7 @@ class MeasuresTest {
     private static final Sizes SIZES =
             new Sizes(MESSAGES, 100, 10, 1, 1, SHORT, 1, SHORT, SHORT, SHORT);
 
-    private final List<byte[]> mail = new BenchmarkMail().messages(MESSAGES);
+    private final List<byte[]> mail = new BenchmarkMail(MailMixture.OLD).messages(MESSAGES);
 
     @TempDir private Path data;
     private InProcessCulver culver;

@@ -2,6 +2,7 @@ package io.culver.perf.cluster;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.culver.perf.measure.MailMixture;
 import io.culver.sample.MailGenerator;
 import io.culver.transfer.mailfile.FoundFolder;
 import io.culver.transfer.mailfile.FoundMessage;
@@ -42,7 +43,7 @@ final class Corpus {
         } else {
             var generator = new MailGenerator(new Random(1));
             while (messages.size() < MESSAGES) {
-                messages.add(new String(generator.next().octets(), ISO_8859_1));
+                messages.add(new String(MailMixture.chosen().next(generator).octets(), ISO_8859_1));
             }
         }
         if (messages.size() < MESSAGES) {

@@ -6,6 +6,7 @@ import io.culver.node.access.AddAdministrator;
 import io.culver.node.account.QuotaAmount;
 import io.culver.node.domain.AddDomain;
 import io.culver.perf.measure.BenchmarkMail;
+import io.culver.perf.measure.MailMixture;
 import io.culver.perf.report.KeptResults;
 import io.culver.perf.report.Machine;
 import io.culver.perf.report.Samples;
@@ -122,7 +123,7 @@ public final class ConsoleProgram {
         server.addAccounts(List.of(ADA));
         Path mbox = directory.resolve("mail.mbox");
         if (Files.notExists(mbox)) {
-            var _ = new BenchmarkMail().writeMbox(mbox, MESSAGES);
+            var _ = new BenchmarkMail(MailMixture.OLD).writeMbox(mbox, MESSAGES);
         }
         server.importMbox(ADA, mbox);
         change(server);

@@ -1,5 +1,6 @@
 package io.culver.perf.day;
 
+import io.culver.perf.measure.MailMixture;
 import io.culver.sample.MailGenerator;
 import java.util.List;
 import java.util.Random;
@@ -21,8 +22,12 @@ public final class Inboxes {
 
     /** Generated mail that is the same in every run. */
     static List<byte[]> mail(int count) {
+        return mail(count, MailMixture.chosen());
+    }
+
+    private static List<byte[]> mail(int count, MailMixture mixture) {
         var generator = new MailGenerator(new Random(SEED));
-        return Stream.generate(() -> generator.next().octets()).limit(count).toList();
+        return Stream.generate(() -> mixture.next(generator).octets()).limit(count).toList();
     }
 
     /**
@@ -34,7 +39,7 @@ public final class Inboxes {
     public static void fill(
             Servers servers, List<Login> accounts, int messages, IntConsumer onFilled)
             throws InterruptedException {
-        List<byte[]> mail = mail(Math.min(messages, DIFFERENT));
+        List<byte[]> mail = mail(Math.min(messages, DIFFERENT), MailMixture.OLD);
         Crew.forEach(
                 accounts.size(),
                 AT_ONCE,

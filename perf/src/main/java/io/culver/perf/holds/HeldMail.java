@@ -6,6 +6,7 @@ import io.culver.node.account.DeleteAccount;
 import io.culver.node.hold.AddHold;
 import io.culver.node.hold.store.MatterName;
 import io.culver.perf.measure.BenchmarkMail;
+import io.culver.perf.measure.MailMixture;
 import io.culver.perf.server.SiteProcess;
 import io.culver.testkit.imap.ImapClient;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,7 @@ final class HeldMail {
     private static final int BATCH = 50;
     private static final int MARKED_EVERY = 7;
 
-    private final BenchmarkMail generator = new BenchmarkMail();
+    private final BenchmarkMail generator = new BenchmarkMail(MailMixture.OLD);
     private final List<String> all = new ArrayList<>();
     private final List<String> marked = new ArrayList<>();
     private long octets;

@@ -25,11 +25,17 @@ public final class BenchmarkMail {
     private final MailGenerator generator =
             new MailGenerator(RandomGeneratorFactory.of("L64X128MixRandom").create(SEED));
 
+    private final MailMixture mixture;
+
+    public BenchmarkMail(MailMixture mixture) {
+        this.mixture = mixture;
+    }
+
     /** The next messages as octets for APPEND. */
     public List<byte[]> messages(int count) {
         List<byte[]> messages = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            messages.add(generator.next().octets());
+            messages.add(mixture.next(generator).octets());
         }
         return messages;
     }
@@ -47,7 +53,7 @@ public final class BenchmarkMail {
         long octets = 0;
         try (var out = new BufferedOutputStream(Files.newOutputStream(file), 1 << 20)) {
             for (int i = 0; i < count; i++) {
-                GeneratedMail mail = generator.next();
+                GeneratedMail mail = mixture.next(generator);
                 octets += mail.octets().length;
                 write(mail, out);
             }

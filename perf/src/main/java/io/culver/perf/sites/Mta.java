@@ -2,6 +2,7 @@ package io.culver.perf.sites;
 
 import io.culver.perf.measure.BenchmarkMail;
 import io.culver.perf.measure.DeliveryRate;
+import io.culver.perf.measure.MailMixture;
 import io.culver.perf.server.RunningSite;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.net.LmtpClient;
@@ -23,7 +24,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Mta implements AutoCloseable {
     private static final int CONNECTIONS = 8;
-    private static final List<byte[]> MAIL = new BenchmarkMail().messages(500);
+    private static final List<byte[]> MAIL = new BenchmarkMail(MailMixture.chosen()).messages(500);
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
     final Set<Integer> acknowledged = ConcurrentHashMap.newKeySet();

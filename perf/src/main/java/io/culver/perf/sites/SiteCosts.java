@@ -6,6 +6,7 @@ import io.culver.node.site.ResumeSite;
 import io.culver.node.site.ShowSite;
 import io.culver.node.site.SiteStatus;
 import io.culver.perf.measure.BenchmarkMail;
+import io.culver.perf.measure.MailMixture;
 import io.culver.perf.server.CqlCosts;
 import io.culver.perf.server.CqlProxy;
 import io.culver.perf.server.SiteProcess;
@@ -168,7 +169,7 @@ record SiteCosts(Sites sites) {
     String copy(int messages) throws IOException, InterruptedException {
         List<String> accounts = Sites.names(0, 4);
         Path mbox = sites.directory().resolve("mail.mbox");
-        var _ = new BenchmarkMail().writeMbox(mbox, messages / accounts.size());
+        var _ = new BenchmarkMail(MailMixture.OLD).writeMbox(mbox, messages / accounts.size());
         try (SiteProcess primary = sites.embedded();
                 SiteProcess standby = sites.embedded()) {
             primary.addAccounts(accounts);
