@@ -60,6 +60,10 @@ final class CqlFrame {
         out.write(octets);
     }
 
+    String asText() {
+        return new String(octets, StandardCharsets.ISO_8859_1);
+    }
+
     int size() {
         return octets.length;
     }

@@ -20,6 +20,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -45,6 +46,7 @@ public final class CqlProxy implements AutoCloseable {
     private final AtomicInteger underWay = new AtomicInteger();
     private final AtomicReference<CqlCosts> costs = new AtomicReference<>(CqlCosts.NONE);
     private volatile Duration delay = Duration.ZERO;
+    private volatile Optional<Consumer<Request>> watcher = Optional.empty();
 
     private CqlProxy(InetSocketAddress cassandra) throws IOException {
         this.cassandra = cassandra;
@@ -65,6 +67,18 @@ public final class CqlProxy implements AutoCloseable {
     /** Holds back each further request for this long. */
     public void delay(Duration time) {
         delay = time;
+    }
+
+    /**
+     * A statement that is counted.
+     *
+     * @param frame each character is an octet
+     */
+    public record Request(String table, boolean isRead, boolean isSerial, String frame) {}
+
+    /** Passes each further statement on. */
+    public void watch(Consumer<Request> next) {
+        watcher = Optional.of(next);
     }
 
     /** All traffic so far. */
@@ -156,6 +170,13 @@ public final class CqlProxy implements AutoCloseable {
         }
 
         private void count(Kind kind, CqlFrame request) {
+            watcher.ifPresent(it ->
+                    it.accept(
+                            new Request(
+                                    kind.table,
+                                    kind.isRead,
+                                    request.isSerial(),
+                                    request.asText())));
             counts.merge(kind.table, new Count(1, 0, 0), Count::plus);
             costs.accumulateAndGet(
                     new CqlCosts(

@@ -1,0 +1,101 @@
+package io.culver.perf.ageing;
+
+import io.culver.model.AccountId;
+import io.culver.perf.measure.BenchmarkMail;
+import io.culver.perf.measure.MailMixture;
+import io.culver.perf.server.WholeCulver;
+import io.culver.proto.IdCodec;
+import io.culver.proto.mailbox.v1.ChangesGrpc;
+import io.culver.proto.mailbox.v1.FindIndexRequest;
+import io.culver.proto.mailbox.v1.IndexCopy;
+import io.culver.proto.mailbox.v1.IndexFile;
+import io.culver.proto.mailbox.v1.IndexesGrpc;
+import io.culver.proto.mailbox.v1.LossesRequest;
+import io.culver.testkit.imap.ImapClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * What an index costs: to build it, and to keep its copy while the user deletes one old message a
+ * day.
+ */
+final class Indexes {
+    private Indexes() {}
+
+    static void run(Lab lab) throws IOException, InterruptedException {
+        try (WholeCulver server = lab.server(Lab.KEYSPACE)) {
+            server.set("search.attachments", true);
+            server.set("mailbox.retention", "2d");
+            server.start();
+            AccountId account = server.add("ada");
+            int count = lab.size(100, 1_000);
+            server.deliver("ada", new BenchmarkMail(MailMixture.chosen()).messages(count));
+            var _ = rebuild(server); // warms the JVMs up
+            lab.figures().add("index-ms", (double) rebuild(server).toMillis() / count);
+            Lab.await(() -> copy(server, account).getFilesCount() > 0);
+            double octets =
+                    copy(server, account).getFilesList().stream()
+                            .mapToDouble(IndexFile::getOctets)
+                            .sum();
+            lab.figures().add("index-octets", octets / count);
+            lab.figures().atMost("index-uploads", dailyUploads(lab, server, account) / octets, 0.1);
+        }
+    }
+
+    private static Duration rebuild(WholeCulver server) {
+        Duration before = server.processorTime();
+        var _ = server.run("search rebuild", "{'account':'ada'}");
+        return server.processorTime().minus(before);
+    }
+
+    /** Counts from the first sweep on. */
+    private static double dailyUploads(Lab lab, WholeCulver server, AccountId account) {
+        int days = lab.size(14, 28);
+        Set<IndexFile> known = new HashSet<>(copy(server, account).getFilesList());
+        double uploaded = 0;
+        for (int day = -1; day < days; day++) {
+            try (ImapClient session = server.inbox("ada")) {
+                Sessions.expunge(
+                        session,
+                        Integer.toString(1 + Math.floorMod(day * 389, Sessions.count(session))));
+                Sessions.checkpoint(session);
+            }
+            lab.clock().jump(Duration.ofHours(25));
+            server.sweep(account);
+            awaitPurge(server, account);
+            uploaded +=
+                    copy(server, account).getFilesList().stream()
+                            .filter(known::add)
+                            .mapToDouble(IndexFile::getOctets)
+                            .sum();
+        }
+        if (copy(server, account).getPurgedSeq() == 0) {
+            lab.figures().fail("the index was never purged");
+        }
+        return uploaded / days;
+    }
+
+    /** Waits until the copy has the purge that is due, if any is. */
+    static void awaitPurge(WholeCulver server, AccountId account) {
+        long due =
+                ChangesGrpc.newBlockingStub(server.channel())
+                        .losses(
+                                LossesRequest.newBuilder()
+                                        .addAmong(IdCodec.encode(account))
+                                        .build())
+                        .getLostSeqs(0);
+        Lab.await(() -> isPurged(copy(server, account), due));
+    }
+
+    private static boolean isPurged(IndexCopy copy, long loss) {
+        return copy.getFilesCount() == 0 || copy.getPurgedSeq() >= loss;
+    }
+
+    private static IndexCopy copy(WholeCulver server, AccountId account) {
+        return IndexesGrpc.newBlockingStub(server.channel())
+                .find(FindIndexRequest.newBuilder().setAccountId(IdCodec.encode(account)).build())
+                .getCopy();
+    }
+}
