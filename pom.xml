@@ -82,8 +82,8 @@
     <logback.version>1.6.8</logback.version>
     <lucene.version>10.6.0</lucene.version>
     <micrometer.version>1.18.0</micrometer.version>
-    <micronaut.core.version>4.10.31</micronaut.core.version>
-    <micronaut.version>4.10.21</micronaut.version>
+    <micronaut.core.version>4.10.37</micronaut.core.version>
+    <micronaut.version>4.10.17</micronaut.version>
     <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
     <netty.version>4.2.18.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -286,6 +286,98 @@
         <version>${micronaut.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+
+      <!-- Micronaut's core, ahead of its platform. Remove these lines with the next update of the platform. -->
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-aop</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-buffer-netty</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-context</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-context-propagation</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-core</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-core-reactive</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-discovery-core</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-http</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-http-netty</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-http-server</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-http-server-netty</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-inject</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-jackson-core</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-json-core</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-management</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-retry</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-router</artifactId>
+        <version>${micronaut.core.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-runtime</artifactId>
+        <version>${micronaut.core.version}</version>
       </dependency>
 
       <!-- Ahead of the libraries that bring them, for CVE-2026-47857, CVE-2026-47863 and CVE-2026-49844. -->
