@@ -90,7 +90,7 @@ final class Cuts {
         return scene.traits.contains(trait);
     }
 
-    private World prepare() {
+    World prepare() {
         var world = new World(stores, folder, scene.traits);
         for (Step step : scene.preparation) {
             step.at(world, world.second);

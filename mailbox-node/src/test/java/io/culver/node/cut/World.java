@@ -112,7 +112,7 @@ final class World implements AutoCloseable {
     volatile List<Peers.Node> peers = List.of();
     volatile boolean isPrepared;
 
-    /** Before the second node's registry. */
+    /** Before the second node's ports. */
     volatile Hook onSecond = Hook.NONE;
 
     private final Path folder;
@@ -129,7 +129,7 @@ final class World implements AutoCloseable {
         second =
                 new CutNode(
                         this,
-                        Hook.before(store, () -> onSecond),
+                        Hook.beforeAll(store, () -> onSecond),
                         folder.resolve("second"),
                         objects,
                         this::otherSite);

@@ -58,6 +58,7 @@ final class ModelMail implements MoverPorts {
     BooleanSupplier maySlim = () -> true;
 
     boolean seesAllNodes = true;
+    Runnable afterAges = () -> {};
 
     record Message(Octets octets, MessageMeta meta, Instant saved) {
         Blob blob() {
@@ -118,6 +119,7 @@ final class ModelMail implements MoverPorts {
     public ContentAges contentAges(AccountId account) {
         var contentAges = new ContentAges(new EmailId(nextEmail), Lives.FIRST);
         living.forEach((email, it) -> contentAges.add(email, it.meta.size(), it.saved, it.saved));
+        afterAges.run();
         return contentAges;
     }
 

@@ -31,6 +31,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,6 +48,7 @@ abstract class MovingNode {
     final FakeObjects first = new FakeObjects(clock, random, Duration.ZERO);
     final FakeObjects second = new FakeObjects(clock, random, Duration.ZERO);
 
+    Optional<DataSize> large = Optional.empty();
     ObjectEnvironment node = node(SealingKeys.none(), first);
 
     ObjectEnvironment node(SealingKeys keys, FakeObjects... buckets) {
@@ -57,7 +59,8 @@ abstract class MovingNode {
                         ObjectTimes.STANDARD,
                         true,
                         true,
-                        DataSize.ofMebibytes(64));
+                        DataSize.ofMebibytes(64),
+                        large);
         return ObjectEnvironment.of(
                 config,
                 store,

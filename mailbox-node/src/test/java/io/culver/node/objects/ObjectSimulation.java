@@ -379,7 +379,8 @@ final class ObjectSimulation {
                             times,
                             true,
                             true,
-                            DataSize.ofMebibytes(1 << 20));
+                            DataSize.ofMebibytes(1 << 20),
+                            Optional.of(new DataSize(130)));
             environment =
                     ObjectEnvironment.of(
                             config,

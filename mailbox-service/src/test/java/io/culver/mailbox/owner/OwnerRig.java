@@ -15,6 +15,7 @@ import io.culver.mailbox.search.IndexFiles;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
@@ -58,6 +59,7 @@ public final class OwnerRig {
     public static final DataSize HEAP = DataSize.ofMebibytes(64);
 
     private final Store store = MemoryStore.open();
+    private MessageStore metas = store.messages();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final Random random;
     private LogBounds bounds = LogBounds.STANDARD;
@@ -100,6 +102,11 @@ public final class OwnerRig {
 
     public OwnerRig withSnapshots(UnaryOperator<SnapshotStore> around) {
         snapshots = around.apply(snapshots);
+        return this;
+    }
+
+    OwnerRig deletingFrom(MessageStore other) {
+        metas = other;
         return this;
     }
 
@@ -158,7 +165,7 @@ public final class OwnerRig {
                 snapshots,
                 store.retentions(),
                 guard,
-                new DeleteContents(store.messages(), store.blobs()),
+                new DeleteContents(metas, store.blobs()),
                 clock,
                 random,
                 _ -> LockSupport.parkNanos(20_000),

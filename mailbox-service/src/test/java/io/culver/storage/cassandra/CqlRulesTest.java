@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -254,6 +255,19 @@ class CqlRulesTest {
                     statement::toString);
             assertFalse(cql.matches(".*\\bSTATIC\\b.*"), statement::toString);
         }
+    }
+
+    /** A further one needs its port's method in ScansTest. */
+    @Test
+    void onlyTheseTablesAreScanned() throws IOException {
+        Pattern scan = Pattern.compile("SELECT [^\";]*FROM (\\w+)\\s*(\"|LIMIT|WHERE token)");
+        Set<String> scanned = new TreeSet<>();
+        for (Path file : sources()) {
+            scan.matcher(Files.readString(file)).results().forEach(it -> scanned.add(it.group(1)));
+        }
+        assertEquals(
+                "[deleted_account, event_position, grant_key, login, parcel, registry, schema_version, session_end, shared_with]",
+                scanned.toString());
     }
 
     @Test

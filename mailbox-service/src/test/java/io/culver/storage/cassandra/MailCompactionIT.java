@@ -1,9 +1,15 @@
 package io.culver.storage.cassandra;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import io.culver.mailbox.store.Store;
+import io.culver.model.MailException;
+import io.culver.storage.Compaction;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -30,17 +36,33 @@ class MailCompactionIT {
     }
 
     @Test
-    void isLeftToADefaultThatTheOperatorHasChosen() {
+    void theTablesOfEarlierVersionsAreNamedAndTuned() {
         CassandraConfig config = SharedCassandra.config("compaction_own");
-        try (CqlSession session = new Connector(config).connectToChangeTheSchema()) {
-            session.execute(
-                    "CREATE KEYSPACE compaction_own WITH replication ="
-                            + " {'class': 'NetworkTopologyStrategy', 'replication_factor': 1}");
-            session.execute(
-                    "CREATE TABLE compaction_own.schema_version (version int PRIMARY KEY)"
-                            + " WITH compaction = {'class': 'LeveledCompactionStrategy'}");
-            String create = "CREATE TABLE IF NOT EXISTS blob_chunk (id int PRIMARY KEY)";
-            assertEquals(create, new MailCompaction(session, config.keyspace()).addTo(create));
+        try (Store store = SharedCassandra.open(config);
+                CqlSession session = SharedCassandra.connect(config)) {
+            Compaction compaction = store.blobs().compaction().orElseThrow();
+            assertEquals(List.of(), compaction.findUntuned());
+            Map.of(
+                            "blob_chunk",
+                            "'UnifiedCompactionStrategy', 'scaling_parameters': 'L4'",
+                            "sort_keys",
+                            "'SizeTieredCompactionStrategy'",
+                            "slim_meta",
+                            "'LeveledCompactionStrategy'")
+                    .forEach((table, it) ->
+                            session.execute(
+                                    "ALTER TABLE %s WITH compaction = {'class': %s}"
+                                            .formatted(table, it)));
+
+            assertEquals(List.of("blob_chunk", "sort_keys"), compaction.findUntuned());
+            compaction.findUntuned().forEach(compaction::tune);
+
+            assertEquals(List.of(), compaction.findUntuned());
+            MailException refusal =
+                    assertThrows(MailException.class, () -> compaction.tune("absent"));
+            assertTrue(
+                    String.valueOf(refusal.getMessage()).contains("can run: ALTER TABLE"),
+                    refusal::toString);
         }
     }
 

@@ -69,13 +69,30 @@ class UnusedIndexesTest {
     @Test
     void staysIfItWasSearched() throws IOException {
         index();
-        try (var indexes = indexes(SOON);
-                var _ = indexes.borrow(ANNE)) {
+        try (var indexes = indexes(SOON)) {
+            use(indexes);
             assertTrue(exists());
         }
         sweep(LATE);
         assertTrue(exists());
         sweep(SOON.plus(LATE));
+        assertFalse(exists());
+    }
+
+    @Test
+    void onlyASearchCountsAsUse() throws IOException {
+        index();
+        Files.setLastModifiedTime(folder.resolve(ANNE.toString()), FileTime.from(Instant.EPOCH));
+        index();
+        sweep(SOON);
+        assertTrue(exists());
+
+        try (var indexes = indexes(SOON);
+                var lease = indexes.borrow(ANNE)) {
+            lease.index().setPurged(new ModSeq(1));
+        }
+
+        sweep(LATE);
         assertFalse(exists());
     }
 
@@ -100,8 +117,8 @@ class UnusedIndexesTest {
     }
 
     private static void use(OpenIndexes indexes) {
-        try (var _ = indexes.borrow(ANNE)) {
-            // Uses an index as a search does.
+        try (var lease = indexes.borrow(ANNE)) {
+            lease.noteSearch();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

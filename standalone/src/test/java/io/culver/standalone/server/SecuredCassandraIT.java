@@ -8,6 +8,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
+import io.culver.model.BlobId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -104,6 +105,15 @@ class SecuredCassandraIT {
                 assertBecomesUnavailable(() -> store.accountLog().create(account));
                 lines.await("Cassandra refuses a statement", "User fresh has no SELECT permission");
                 lines.await("Cassandra refuses a statement", "User fresh has no MODIFY permission");
+                administrator.execute(patiently("REVOKE ALL ON TABLE fresh.blob_chunk FROM fresh"));
+                assertBecomesUnavailable(
+                        () -> store.blobs().beginnings(List.of(new BlobId(account.value()))));
+                var refusal =
+                        assertThrows(
+                                MailException.class,
+                                () -> store.blobs().compaction().orElseThrow().tune("blob_chunk"));
+                assertTrue(
+                        refusal.toString().contains("has no ALTER permission"), refusal::toString);
             }
         } finally {
             lines.leave();

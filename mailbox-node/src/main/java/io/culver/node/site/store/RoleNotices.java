@@ -38,14 +38,12 @@ public final class RoleNotices {
 
     void give() {
         var _ = table.deleteIfDamaged(NAME);
-        var _ =
-                table.update(
-                        NAME,
-                        row ->
-                                Optional.of(
-                                        new Notice(
-                                                row.map(Notice::number).orElse(clock.millis())
-                                                        + 1)));
+        var _ = table.update(NAME, this::next);
+    }
+
+    /** Begins at the time, so that no number comes twice after a damaged row. */
+    private Optional<Notice> next(Optional<Notice> row) {
+        return Optional.of(new Notice(1 + row.map(Notice::number).orElse(clock.millis())));
     }
 
     /** The number of a notice that was given before this call. Absent if none could be read. */
