@@ -33,7 +33,9 @@ public final class Compactions {
     /** The options of each strategy, by its column. */
     private static final List<Map.Entry<String, String>> STRATEGIES =
             List.of(
-                    Map.entry(Report.OURS, UNIFIED + "'T4'"),
+                    Map.entry(
+                            Report.OURS,
+                            UNIFIED + "'L4, L4, L4, L1000', 'flush_size_override': '2MiB'"),
                     Map.entry(
                             "Size-tiered",
                             "'class': 'SizeTieredCompactionStrategy', 'min_sstable_size': 51200"),
