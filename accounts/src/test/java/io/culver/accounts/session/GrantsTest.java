@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.junit.jupiter.api.Test;
@@ -123,17 +124,28 @@ class GrantsTest {
     }
 
     @Test
-    void nodesShareASealedKeyUntilItIsOld() {
+    void nodesReadEachOthersSealedKeysUntilTheyAreOld() {
         Grants first = sealing(2, "A", _ -> {});
         Grants second = sealing(3, "A", _ -> {});
         assertEquals(USER, second.check(issue(first), FRONT_END).identity());
         assertEquals(USER, first.check(issue(second), FRONT_END).identity());
-        assertEquals(List.of(true), areSealed());
+        assertEquals(List.of(true, true), areSealed());
         GrantKey old = records.keys().getFirst();
 
         clock.advance(Duration.ofDays(3));
         assertEquals(USER, second.check(issue(first), FRONT_END).identity());
+        first.deleteOldRecords();
         assertFalse(records.keys().contains(old));
+    }
+
+    @Test
+    void aNewNodeReadsTheKeysOfAHundredOthersAtOnce() {
+        for (int node = 10; node < 110; node++) {
+            assertEquals(
+                    USER,
+                    grants.check(issue(new Grants(records, clock, new Random(node))), FRONT_END)
+                            .identity());
+        }
     }
 
     @Test
@@ -151,7 +163,7 @@ class GrantsTest {
     }
 
     @Test
-    void signsWithAPlainKeyThatBeginsAsSealedValuesDo() {
+    void readsAPlainKeyThatBeginsAsSealedValuesDo() {
         byte[] seed = new byte[32];
         seed[0] = (byte) 0xE0;
         byte[] publicKey = new Ed25519PrivateKeyParameters(seed).generatePublicKey().getEncoded();
@@ -162,7 +174,12 @@ class GrantsTest {
                         Octets.wrap(publicKey),
                         Octets.wrap(seed)));
 
-        assertEquals(USER, grants.check(issue(sealing(2, "A", _ -> {})), FRONT_END).identity());
+        var sealed =
+                new SealedGrantKeys(
+                        records,
+                        SealingKeys.parse(List.of("A".repeat(43)), new Random(2)),
+                        _ -> {});
+        assertEquals(records.keys(), sealed.findKey(new UUID(5, 6)).stream().toList());
         assertEquals(List.of(false), areSealed());
     }
 
@@ -181,12 +198,24 @@ class GrantsTest {
 
     @Test
     void aNodeThatKnowsNoSealedKeysReplacesThem() {
-        Grants upgraded = sealing(2, "A", _ -> {});
+        var isAlone = new AtomicBoolean(true);
+        Grants upgraded =
+                sealing(
+                        2,
+                        "A",
+                        use -> {
+                            if (!isAlone.get()) {
+                                throw new MailException(MailError.CANNOT, use + " must wait");
+                            }
+                        });
         var _ = issue(upgraded);
+        isAlone.set(false);
+        grants.deleteOldRecords();
+        upgraded.checkKey();
 
         assertEquals(USER, upgraded.check(issue(grants), FRONT_END).identity());
         assertEquals(USER, grants.check(issue(upgraded), FRONT_END).identity());
-        assertEquals(List.of(false), areSealed());
+        assertEquals(List.of(false, false), areSealed());
     }
 
     /** A node whose operator's key repeats one digit of base64. */

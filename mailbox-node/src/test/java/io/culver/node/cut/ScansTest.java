@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.model.MailException;
 import io.culver.node.Operations;
 import io.culver.node.api.OperationType;
+import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +33,9 @@ class ScansTest {
                     "(AccountDirectory|Registry|SharingRecords|ParcelRows)\\.(forEach.*|page)|GrantRecords\\.(keys|deleteSessionEnds)|LogPositions\\.list.*");
 
     /** They list accounts, or work on all of them. */
-    private static final Pattern OF_ALL = Pattern.compile("NONE");
+    private static final Pattern OF_ALL =
+            Pattern.compile(
+                    "domain (recount|remove)|objects (move|return)|site (demote|rescue|restore)");
 
     @TempDir Path folder;
 
@@ -72,7 +75,7 @@ class ScansTest {
         try {
             world.run(operation + " {account:$ada}");
             return true;
-        } catch (MailException _) {
+        } catch (MailException | StatusRuntimeException _) {
             return false;
         }
     }

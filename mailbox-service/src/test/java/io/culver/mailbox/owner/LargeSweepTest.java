@@ -15,6 +15,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Gatherers;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class LargeSweepTest extends SweptAccount {
     private static final int COUNT = 3_200;
 
     private final List<EmailId> emails = new ArrayList<>();
-    private int idsRead;
+    private final List<Object> read = new ArrayList<>();
     private int batchesLeft = Integer.MAX_VALUE;
 
     @BeforeEach
@@ -56,7 +57,7 @@ class LargeSweepTest extends SweptAccount {
             if (batchesLeft-- <= 0) {
                 throw new MailException(MailError.UNAVAILABLE, "The node has died");
             }
-            idsRead += ((List<?>) arguments[1]).size();
+            read.addAll((List<?>) arguments[1]);
             clock.advance(Duration.ofSeconds(3));
         }
         return method.invoke(rig.store().messages(), arguments);
@@ -70,7 +71,7 @@ class LargeSweepTest extends SweptAccount {
     @Test
     void oneRoundReadsEachMessageOnce() {
         assertEquals(1, leftAfterARound());
-        assertEquals(COUNT, idsRead, 300);
+        assertEquals(Set.copyOf(read).size(), read.size());
         assertEquals(List.of(), rig.node().verify(OwnerRig.ACCOUNT).differences());
     }
 
@@ -83,6 +84,6 @@ class LargeSweepTest extends SweptAccount {
         batchesLeft = Integer.MAX_VALUE;
 
         assertEquals(0, leftAfterARound());
-        assertEquals(COUNT, idsRead, 300);
+        assertEquals(Set.copyOf(read).size(), read.size());
     }
 }

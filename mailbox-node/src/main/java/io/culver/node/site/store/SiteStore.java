@@ -49,13 +49,8 @@ public final class SiteStore {
         boolean isOnlyNode =
                 node.peers().equals(Peers.NONE)
                         && plain.layout().get().kind() != StoreLayout.Kind.CASSANDRA;
-        site =
-                new KnownSite(
-                        rows.sites(),
-                        new RoleNotices(accounts.registry(), node.peers(), node.clock()),
-                        plain.positions(),
-                        node.clock(),
-                        isOnlyNode);
+        var notices = new RoleNotices(accounts.registry(), node.peers(), node.clock());
+        site = new KnownSite(rows.sites(), notices, plain.positions(), node.clock(), isOnlyNode);
         suspension = new StoredSuspension(accounts.registry(), site, node.random());
         formers = new FormerPrimaries(rows, site, node.clock());
         changes = new ChangeList(plain.positions(), accounts.registry(), node.random());
