@@ -611,7 +611,7 @@ culver:
     mebibytes-per-second: 64
     # The age at which mail moves to the bucket.
     after: 7d
-    # Messages above this many KiB move within a day instead; at least 32, or 0 for none. 128 suits a cluster.
+    # Messages above this many KiB move within a day instead; 0 moves none early. 128 suits a cluster.
     # See docs/operating/object-storage.md#large-mail.
     early-kibibytes: 0
     # How long Culver waits after writing an object before it reads the object back to check it. Some servers

@@ -26,6 +26,9 @@ final class StormBuckets implements AutoCloseable {
     /** For objects that nothing names: the lists and waiting times below take about a minute. */
     private static final Duration QUIET = Duration.ofMinutes(10);
 
+    /** Commands move the larger half of the messages before this age. */
+    private static final Duration AFTER = Duration.ofSeconds(5);
+
     /** Commands that run at once: each waits for most of its time. */
     private static final int MOVERS = 2;
 
@@ -76,7 +79,9 @@ final class StormBuckets implements AutoCloseable {
                         "delete-rows",
                         "true",
                         "after",
-                        "0s",
+                        AFTER.toSeconds() + "s",
+                        "early-kibibytes",
+                        "1",
                         "settle",
                         "4s",
                         "delete-after",
@@ -106,6 +111,7 @@ final class StormBuckets implements AutoCloseable {
     String finish(AdministrationClient administration, int users, boolean slims)
             throws IOException, InterruptedException {
         movers.shutdownNow();
+        FaultContext.sleep(AFTER);
         var operations = new OperationsClient(administration.channel());
         operations.follow(new MoveObjects(List.of()), _ -> {});
         List<String> differences = new ArrayList<>();

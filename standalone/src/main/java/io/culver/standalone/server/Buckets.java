@@ -165,9 +165,8 @@ public final class Buckets {
     }
 
     private static Optional<DataSize> large(int kibibytes) {
-        if (kibibytes != 0 && kibibytes < 32) {
-            throw new IllegalArgumentException(
-                    "early-kibibytes must be at least 32, or 0 to move nothing early");
+        if (kibibytes < 0) {
+            throw new IllegalArgumentException("early-kibibytes must not be negative");
         }
         return kibibytes == 0 ? Optional.empty() : Optional.of(new DataSize(1024L * kibibytes));
     }

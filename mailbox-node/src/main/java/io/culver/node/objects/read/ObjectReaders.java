@@ -25,7 +25,7 @@ public final class ObjectReaders {
         this(environment, (_, _) -> {});
     }
 
-    /** The same, where {@code onNew} gets the size of each content that is stored in chunks. */
+    /** The same, where {@code onNew} gets the size of each content that is stored. */
     public ObjectReaders(ObjectEnvironment environment, BiConsumer<AccountId, DataSize> onNew) {
         Executor threads = environment.threads();
         long octets =

@@ -49,6 +49,7 @@ record ParcelMetas(MessageStore rows, WholeMetas parcels, BiConsumer<AccountId, 
     @Override
     public void put(AccountId account, EmailId id, MessageMeta meta, Octets chunk) {
         rows.put(account, id, meta, chunk);
+        onNew.accept(account, meta.size());
     }
 
     @Override
