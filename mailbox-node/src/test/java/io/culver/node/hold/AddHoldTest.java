@@ -98,7 +98,7 @@ class AddHoldTest extends MatterRig {
                 run(new AddHold(ORDER, List.of(ADA, BOB), List.of(ada.toString())))
                         .accounts()
                         .getFirst();
-        assertEquals(1, scans.get());
+        assertEquals(0, scans.get());
         assertEquals(State.DELETED, kept.state());
         assertFalse(kept.tooLate());
         assertTrue(isKept(ada));
