@@ -77,11 +77,11 @@ record TodaysMail(RandomChoices random, Prose prose) {
     private Part newsletter() {
         String shop =
                 "https://click.shop%s.example.net/ls/%s/"
-                        .formatted(random.between(1, SHOPS), random.hex(60));
+                        .formatted(random.between(1, SHOPS), random.hex(24));
         var text = new StringBuilder();
         var html = new StringBuilder("<!DOCTYPE html><html><body>\r\n");
         for (int offers = 8 + random.size(25, 230); offers > 0; offers--) {
-            String link = shop + Base64.getUrlEncoder().encodeToString(random.octets(120));
+            String link = shop + Base64.getUrlEncoder().encodeToString(random.octets(48));
             String words = String.join(" ", lines(2));
             text.append(words).append("\r\n").append(link).append("\r\n\r\n");
             html.append(
@@ -89,6 +89,9 @@ record TodaysMail(RandomChoices random, Prose prose) {
                                     .formatted(style())
                                     .repeat(3))
                     .append("<a href=\"%s\">%s</a>".formatted(link, words))
+                    .append(
+                            "<div data-block=\"%s\" style=\"%s\"></div>"
+                                    .formatted(opaque(72), style()))
                     .append("</td></tr></table>\r\n".repeat(3));
         }
         return alternative(text.toString(), html + "</body></html>");

@@ -14,8 +14,6 @@ import io.culver.proto.mailbox.v1.LossesRequest;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
 
 /**
  * What an index costs: to build it, and to keep its copy while the user deletes one old message a
@@ -52,29 +50,38 @@ final class Indexes {
 
     /** Counts from the first sweep on. */
     private static double dailyUploads(Lab lab, WholeCulver server, AccountId account) {
-        int days = lab.size(14, 28);
-        Set<IndexFile> known = new HashSet<>(copy(server, account).getFilesList());
+        int days = lab.size(16, 28);
+
         double uploaded = 0;
-        for (int day = -1; day < days; day++) {
+        for (int day = -2; day < days; day++) {
             try (ImapClient session = server.inbox("ada")) {
                 Sessions.expunge(
                         session,
                         Integer.toString(1 + Math.floorMod(day * 389, Sessions.count(session))));
                 Sessions.checkpoint(session);
             }
-            lab.clock().jump(Duration.ofHours(25));
-            server.sweep(account);
-            awaitPurge(server, account);
-            uploaded +=
-                    copy(server, account).getFilesList().stream()
-                            .filter(known::add)
-                            .mapToDouble(IndexFile::getOctets)
-                            .sum();
+            lab.clock().jump(Duration.ofDays(1).plusMinutes(1));
+            uploaded += sweep(server, account);
         }
         if (copy(server, account).getPurgedSeq() == 0) {
             lab.figures().fail("the index was never purged");
         }
         return uploaded / days;
+    }
+
+    /** Returns the octets that a purge has uploaded. */
+    private static double sweep(WholeCulver server, AccountId account) {
+        IndexCopy before = copy(server, account);
+        server.sweep(account);
+        awaitPurge(server, account);
+        IndexCopy after = copy(server, account);
+        if (after.getPurgedSeq() == before.getPurgedSeq()) {
+            return 0;
+        }
+        return after.getFilesList().stream()
+                .filter(it -> !before.getFilesList().contains(it))
+                .mapToDouble(IndexFile::getOctets)
+                .sum();
     }
 
     /** Waits until the copy has the purge that is due, if any is. */

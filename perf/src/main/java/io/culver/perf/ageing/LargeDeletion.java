@@ -11,6 +11,7 @@ import java.time.Duration;
 final class LargeDeletion {
     private static final String SWEPT = "culver_sweeper_contents_total";
     private static final int MOST_ROUNDS = 100;
+    private static final double UNUSED_IDS = 8_192;
 
     private LargeDeletion() {}
 
@@ -33,7 +34,12 @@ final class LargeDeletion {
                 lab.clock().jump(Duration.ofHours(6));
             }
             lab.figures().atMost("sweep-rounds", rounds, 1);
-            lab.figures().atMost("sweep-statements", (statements(server) - before) / count, 0.1);
+            // Each id that the upload has reserved and not used costs one, too.
+            lab.figures()
+                    .atMost(
+                            "sweep-statements",
+                            (statements(server) - before) / count,
+                            0.05 + UNUSED_IDS / count);
             before = statements(server);
             var _ = server.run("account delete", "{'account':'bob','now':true}");
             lab.figures().atMost("erasure-statements", (statements(server) - before) / count, 0.1);
