@@ -111,7 +111,7 @@ record TodaysMail(RandomChoices random, Prose prose) {
     }
 
     private Part file() {
-        int octets = 10_000 + random.size(199_000, 3_000_000);
+        int octets = 10_000 + random.size(175_000, 3_000_000);
         boolean isPhoto = random.inHundred(25);
         Part file =
                 isPhoto

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The generated mail has the figures of real mail from 2018 on, which Capacity rests on. */
 @Tag("slow")
 class TodaysMailTest {
-    private static final int COUNT = 2_000;
+    private static final int COUNT = 10_000;
 
     @Test
     void aSeventhOfTheMessagesAreFourFifthsOfTheCompressedOctets() throws IOException {
