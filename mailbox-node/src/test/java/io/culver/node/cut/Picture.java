@@ -18,12 +18,13 @@ import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.node.NodeCatalogue;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -164,7 +165,7 @@ final class Picture {
                 World.PASSWORDS.stream()
                         .filter(it -> passwords.verify(entry, Secret.of(it), 0).isPresent())
                         .toList());
-        List<String> differences = new ArrayList<>();
+        Set<String> differences = new TreeSet<>();
         // Through each node, as one may have kept an outdated state.
         for (CutNode node : world.livingNodes()) {
             try {

@@ -70,11 +70,15 @@ final class ProgramScenes {
                 new Scene("JMAP upload", ProgramScenes::upload)
                         .with(EACH_TIME, Scene.Trait.NO_STATUS)
                         .leaving("row file/.* after PT5M"),
+                // The installation's key comes first.
                 new Scene("PushSubscription/set create", ProgramScenes::subscribe)
-                        .with(EACH_TIME, Scene.Trait.NO_STATUS),
+                        .with(EACH_TIME, Scene.Trait.NO_STATUS)
+                        .gradually("row push-key"),
+                // The mark only makes commits look for subscriptions.
                 new Scene("PushSubscription/set update", ProgramScenes::renewSubscription)
                         .after(ProgramScenes::subscribe)
-                        .with(Scene.Trait.NO_STATUS),
+                        .with(Scene.Trait.NO_STATUS)
+                        .gradually("ADA annotation .*push"),
                 // An attempt counts for the limit of sending.
                 new Scene("EmailSubmission/set", ProgramScenes::submit)
                         .with(EACH_TIME)
