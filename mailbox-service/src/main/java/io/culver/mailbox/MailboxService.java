@@ -272,6 +272,7 @@ public final class MailboxService implements AutoCloseable {
     private Round scrubbing(FileScrub scrub) {
         Consumer<Pass> work =
                 pass -> {
+                    pass.nextAfter(RetentionLimits.SCRUB_RETRY); // if it fails
                     var _ = Step.elsewhere(() -> scrub.runIfDue(node.clock().instant()));
                     pass.nextAfter(RetentionLimits.SCRUB_CHECK);
                 };

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
@@ -17,6 +18,9 @@ import org.slf4j.LoggerFactory;
 /** Repeats the {@link Round}s of a node, each on a virtual thread. Thread-safe. */
 public final class Rounds {
     private static final Logger log = LoggerFactory.getLogger(Rounds.class);
+
+    /** Before the alert, so that one failure of a daily round raises none. */
+    private static final Duration FIRST_RETRY = Duration.ofMinutes(10);
 
     private final Executor background;
     private final Peers peers;
@@ -122,6 +126,11 @@ public final class Rounds {
             } catch (RuntimeException | OutOfMemoryError | StackOverflowError failure) {
                 waiting.forAbout(Duration.ZERO);
                 failures.increment();
+                if (!isFailing) {
+                    pass.nextAfter(
+                            pass.takeNext()
+                                    .orElse(Collections.min(List.of(round.period(), FIRST_RETRY))));
+                }
                 report(failure);
             }
         }

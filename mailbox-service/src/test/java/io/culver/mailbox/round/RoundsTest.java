@@ -176,4 +176,19 @@ class RoundsTest {
 
         assertEquals(List.of("0.0 0.0", "180.0 1.0", "420.0 1.0", "0.0 0.0", "540.0 0.0"), seen);
     }
+
+    @Test
+    void aDailyRoundRetriesOnceSoon() {
+        Duration day = Duration.ofDays(1);
+        stoppingAtPause(2)
+                .run(
+                        Round.every(
+                                day,
+                                "test",
+                                _ -> {
+                                    throw new MailException(
+                                            MailError.UNAVAILABLE, "The store is away");
+                                }));
+        assertEquals(List.of(Duration.ofMinutes(10), day), pauses);
+    }
 }
