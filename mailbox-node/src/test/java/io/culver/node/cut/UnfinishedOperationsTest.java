@@ -228,4 +228,16 @@ class UnfinishedOperationsTest extends WorldFixture {
 
         assertEquals(Optional.empty(), world.accounts().intents().find(world.ada));
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void anUnpackCallsAMembershipDroppedOnlyIfItHasEnded(int hours) {
+        world.run(MailScenes.PACK, "account delete {account:$ada, now:true}");
+        world.pass(Duration.ofHours(hours));
+        boolean isDropped =
+                result("account unpack {file:$file}").toString().contains("the membership in");
+
+        assertEquals(hours > 0, isDropped);
+        assertEquals(isDropped, world.accounts().groups().listedFor(world.ada).isEmpty());
+    }
 }

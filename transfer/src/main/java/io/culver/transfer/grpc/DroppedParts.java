@@ -27,6 +27,7 @@ final class DroppedParts implements Consumer<AccountParts> {
     List<String> after(WriteAccountResponse arrival) {
         List<String> all = new ArrayList<>(arrival.getDroppedList());
         all.addAll(atTheSource);
+        all.removeAll(arrival.getKeptList());
         if (!arrival.getTakesRows()) {
             rows.forEach(it -> all.add(it + ", which a Culver before 0.5 cannot take"));
         }

@@ -101,6 +101,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
                 () ->
                         WriteAccountResponse.newBuilder()
                                 .addAllDropped(writer.finish())
+                                .addAllKept(writer.kept())
                                 .setTakesRows(true)
                                 .build(),
                 response);

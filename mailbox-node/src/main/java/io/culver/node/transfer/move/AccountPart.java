@@ -9,6 +9,7 @@ import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.EntryHash;
+import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
@@ -74,7 +75,11 @@ public sealed interface AccountPart {
     record Row(Registry.Row row, String content) implements AccountPart {}
 
     /** Something that the account had, and that cannot go with it, in words. */
-    record Dropped(String content) implements AccountPart {}
+    record Dropped(String content) implements AccountPart {
+        static Dropped membershipIn(GroupName group) {
+            return new Dropped("the membership in the group " + group.value());
+        }
+    }
 
     /**
      * The last part.

@@ -337,7 +337,7 @@ public final class AccountReader {
             }
         }
         for (GroupName group : new Groups(accounts).listedFor(account)) {
-            out.accept(new AccountPart.Dropped("the membership in the group " + group.value()));
+            out.accept(AccountPart.Dropped.membershipIn(group));
         }
         AccountRecord record = new AccountRecords(store, accounts).read(entry);
         record.uidls().forEach(it -> out.accept(new AccountPart.UidlPage(it)));

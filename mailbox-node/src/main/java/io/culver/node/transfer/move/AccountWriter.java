@@ -14,6 +14,7 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
+import io.culver.model.GroupName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
@@ -71,6 +72,7 @@ public final class AccountWriter implements Arrival {
     private final Set<String> notTaken = new LinkedHashSet<>();
 
     private boolean isComplete;
+    private List<GroupName> groups = List.of();
 
     /** Whether the directory has the names, or may still get them. */
     private boolean mayBeNamed;
@@ -244,6 +246,7 @@ public final class AccountWriter implements Arrival {
 
         write(end.record());
         end.holds().ifPresent(it -> here.holds().place(id, it));
+        groups = here.users().groups().listedFor(id);
         open(end.entry());
         new ArrivalEnds(here).complete(end.entry());
         leave();
@@ -279,6 +282,14 @@ public final class AccountWriter implements Arrival {
             throw new MailException(
                     MailError.ALREADY_EXISTS, "Another account has taken a name of this one");
         }
+    }
+
+    /**
+     * The memberships that the deleted account still had here. Ending them would lift negative
+     * rights.
+     */
+    public List<String> kept() {
+        return groups.stream().map(it -> AccountPart.Dropped.membershipIn(it).content()).toList();
     }
 
     /** Returns what was dropped here. Fails with {@code INVALID} if the account is incomplete. */
