@@ -22,6 +22,8 @@ public final class Rounds {
     /** Before the alert, so that one failure of a daily round raises none. */
     private static final Duration FIRST_RETRY = Duration.ofMinutes(10);
 
+    private static final Duration LATER_RETRY = Duration.ofHours(1);
+
     private final Executor background;
     private final Peers peers;
     private final Pause pause;
@@ -126,11 +128,10 @@ public final class Rounds {
             } catch (RuntimeException | OutOfMemoryError | StackOverflowError failure) {
                 waiting.forAbout(Duration.ZERO);
                 failures.increment();
-                if (!isFailing) {
-                    pass.nextAfter(
-                            pass.takeNext()
-                                    .orElse(Collections.min(List.of(round.period(), FIRST_RETRY))));
-                }
+                Duration retry =
+                        Collections.min(
+                                List.of(round.period(), isFailing ? LATER_RETRY : FIRST_RETRY));
+                pass.nextAfter(pass.takeNext().orElse(retry));
                 report(failure);
             }
         }

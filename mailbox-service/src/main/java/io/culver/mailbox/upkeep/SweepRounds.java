@@ -203,6 +203,7 @@ public final class SweepRounds {
         List<DirectorySlice> own = DirectorySlice.ALL.stream().filter(share.slices()).toList();
         for (DirectorySlice slice : own) {
             if (!sizes.containsKey(slice) && listed() < RetentionLimits.SWEEP_SAMPLE) {
+                sizes.put(slice, 0L); // if it cannot be listed, its sweep counts it
                 list(slice, _ -> {});
             }
         }

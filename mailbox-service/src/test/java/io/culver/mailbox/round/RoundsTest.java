@@ -178,7 +178,7 @@ class RoundsTest {
     }
 
     @Test
-    void aDailyRoundRetriesOnceSoon() {
+    void aDailyRoundRetriesSooner() {
         Duration day = Duration.ofDays(1);
         stoppingAtPause(2)
                 .run(
@@ -189,6 +189,6 @@ class RoundsTest {
                                     throw new MailException(
                                             MailError.UNAVAILABLE, "The store is away");
                                 }));
-        assertEquals(List.of(Duration.ofMinutes(10), day), pauses);
+        assertEquals(List.of(Duration.ofMinutes(10), Duration.ofHours(1)), pauses);
     }
 }
