@@ -118,16 +118,20 @@ public final class ObjectCommands {
                                         returns,
                                         environment.now());
                     } catch (MailException e) {
-                        throw environment
-                                .watch()
-                                .trouble()
-                                .<RuntimeException>map(it -> it)
-                                .orElse(e);
+                        throw unfinishedReturn(e);
                     }
                     if (tally.count(Tally.Kind.SKIPPED) == 0) {
                         returner.end(number);
                     }
                 });
+    }
+
+    private MailException unfinishedReturn(MailException failure) {
+        Optional<BucketException> trouble = environment.watch().trouble();
+        return new MailException(
+                trouble.isPresent() ? MailError.UNAVAILABLE : failure.error(),
+                trouble.map(Throwable::getMessage).orElse(failure.getMessage())
+                        + "; nothing moves until you repeat the return, or give it up by 'culver objects adopt'");
     }
 
     /**
