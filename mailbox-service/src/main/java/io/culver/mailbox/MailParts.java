@@ -109,7 +109,8 @@ public record MailParts(
                         new FiltersGrpcService(owners, hooks::undelivered, node.clock()),
                         new MaildropsGrpcService(owners, groups, uidls, node.streaming()),
                         new QuotasGrpcService(owners),
-                        new ChangesGrpcService(owners, groups, watches, threads),
+                        new ChangesGrpcService(
+                                owners, groups, watches, indexCopies::endsAt, threads),
                         new IndexesGrpcService(indexCopies, node.streaming()));
         return Stream.concat(others.stream(), messages(node, config, groups)).toList();
     }

@@ -180,7 +180,7 @@ final class SimulatedMailboxNode implements AutoCloseable {
                         new AclIdentifiers(store.accounts(), threads),
                         new SharedListing(owners, _ -> false, threads)),
                 new MessagesGrpcService(owners, groups, messages, streaming),
-                new ChangesGrpcService(owners, groups, watches, threads));
+                new ChangesGrpcService(owners, groups, watches, (_, _) -> false, threads));
     }
 
     /**

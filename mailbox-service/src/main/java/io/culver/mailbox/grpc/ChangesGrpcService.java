@@ -47,6 +47,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.roaringbitmap.longlong.LongIterator;
 
@@ -58,6 +59,7 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
     private final AccountOwners owners;
     private final AccountAccess access;
     private final Watches watches;
+    private final BiPredicate<AccountId, ModSeq> copyEndsAt;
     private final Executor threads;
     private final Streaming streaming;
 
@@ -65,10 +67,16 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
      * Serves the changes of these accounts.
      *
      * @param watches one for each call of Watch
+     * @param copyEndsAt whether a change is the last in the stored copy of an account's index
      * @param threads run handlers that block
      */
     public ChangesGrpcService(
-            AccountOwners owners, Groups groups, Watches watches, Executor threads) {
+            AccountOwners owners,
+            Groups groups,
+            Watches watches,
+            BiPredicate<AccountId, ModSeq> copyEndsAt,
+            Executor threads) {
+        this.copyEndsAt = copyEndsAt;
         this.owners = owners;
         this.access = new AccountAccess(owners, groups);
         this.watches = watches;
@@ -167,7 +175,9 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
         Optional<NewContents> gained =
                 request.getKnownHash().isEmpty()
                         ? Optional.of(owner.changes().contentsToSearch(since))
-                        : owner.changes().contentsSince(since, known(request));
+                        : owner.changes()
+                                .contentsSince(since, known(request))
+                                .or(() -> sinceCopy(owner, since, request));
         if (gained.isEmpty()) {
             responses.onNext(OTHER_HISTORY);
             responses.onCompleted();
@@ -194,6 +204,18 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
             KeptContentsRequest request, StreamObserver<ContentsResponse> responses) {
         NewContents kept = owners.losses().kept(IdCodec.accountId(request.getAccountId()));
         streaming.answer(responses, out -> send(kept, out));
+    }
+
+    /**
+     * An index that nobody searches falls behind the retained hashes. Its copy vouches for it then,
+     * because a restored store has the copies of its own history.
+     */
+    private Optional<NewContents> sinceCopy(
+            AccountOwner owner, ModSeq since, ContentsRequest request) {
+        ModSeq known = known(request).seq();
+        return copyEndsAt.test(IdCodec.accountId(request.getAccountId()), known)
+                ? owner.changes().contentsSinceSwept(since, known)
+                : Optional.empty();
     }
 
     private static EntryId known(ContentsRequest request) {

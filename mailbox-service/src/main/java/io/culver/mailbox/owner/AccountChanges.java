@@ -149,6 +149,23 @@ public final class AccountChanges {
                 .map(_ -> unswept(now, since));
     }
 
+    /**
+     * The same for a caller who has other proof of the entry {@code known}, whose hash was swept.
+     * Absent if it is retained, or if the account has begun a life since.
+     */
+    public Optional<NewContents> contentsSinceSwept(ModSeq since, ModSeq known) {
+        LoadedAccount now = upToDateIfIntact(since);
+        return unlessDamaged(() -> isSweptInThisLife(known, now), () -> false)
+                ? Optional.of(unswept(now, since))
+                : Optional.empty();
+    }
+
+    private boolean isSweptInThisLife(ModSeq entry, LoadedAccount now) {
+        return hashOf(entry, now).isEmpty()
+                && !entry.isAfter(checkpointer.installedAt(timeline.head()).retained().swept())
+                && now.state().lives().later().stream().noneMatch(it -> it.first().isAfter(entry));
+    }
+
     /** Searches need no history, so they continue if only the past is damaged. */
     private LoadedAccount upToDateIfIntact(ModSeq since) {
         return unlessDamaged(

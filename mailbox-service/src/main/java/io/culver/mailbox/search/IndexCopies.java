@@ -12,6 +12,7 @@ import io.culver.model.DataSize;
 import io.culver.model.IndexCopy;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import java.time.Clock;
 import java.time.Instant;
@@ -233,4 +234,12 @@ public final class IndexCopies {
     }
 
     record Stored(UUID version, StoredIndex index) {}
+
+    /** Whether the account has a copy whose last change is this one. */
+    public boolean endsAt(AccountId account, ModSeq change) {
+        return readQuickly(account)
+                .flatMap(it -> it.index().copy())
+                .filter(it -> it.indexedSeq().equals(change))
+                .isPresent();
+    }
 }

@@ -11,7 +11,9 @@ import io.culver.mailbox.domain.RandomRequests;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.Story;
 import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.upkeep.AccountLives;
 import io.culver.model.EntryId;
 import io.culver.model.FlagChange;
 import io.culver.model.MailError;
@@ -146,9 +148,15 @@ class PastTest {
         assertTrue(owner.changes().contentsSince(since, known).orElseThrow().isReset());
         var other = new EntryId(since, rig.lastEntry().hash());
         assertEquals(Optional.empty(), owner.changes().contentsSince(since, other));
+        assertEquals(Optional.empty(), owner.changes().contentsSinceSwept(since, since));
 
         changeRandomly(new Random(6), 16);
         assertEquals(Optional.empty(), rig.owner().changes().contentsSince(since, known));
+        assertTrue(rig.owner().changes().contentsSinceSwept(since, since).orElseThrow().isReset());
+        var _ =
+                new AccountLives(rig.node(), rig.store().uidls(), Peers.NONE, new Random(7))
+                        .begin(OwnerRig.ACCOUNT, Optional.empty());
+        assertEquals(Optional.empty(), rig.owner().changes().contentsSinceSwept(since, since));
     }
 
     private boolean tailIsShort(AccountOwner owner) {
