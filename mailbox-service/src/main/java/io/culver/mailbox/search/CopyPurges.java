@@ -58,10 +58,14 @@ public record CopyPurges(
         return copies.readQuickly(account);
     }
 
+    /**
+     * The first purge of an index does not wait: it may have replaced one that had waited already.
+     */
     private boolean isGathering(AccountId account, StoredIndex index, ModSeq lost) {
         Instant now = clock.instant();
         Duration waited = Duration.between(index.gathering().orElse(now), now).abs();
         return index.needsPurge(lost)
+                && index.copy().orElseThrow().purged().isAfter(ModSeq.ZERO)
                 && index.due().isEmpty()
                 && waited.compareTo(delay.apply(account)) < 0;
     }

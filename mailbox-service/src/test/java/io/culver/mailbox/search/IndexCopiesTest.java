@@ -229,7 +229,7 @@ class IndexCopiesTest {
     @Test
     void lossesAreGatheredAndTheCopysDeadlineFollows() {
         delay = Duration.ofDays(13);
-        install(Optional.empty(), "a", 1);
+        installPurged();
         var purges =
                 new CopyPurges(
                         copies,
@@ -240,9 +240,9 @@ class IndexCopiesTest {
         Instant end = clock.instant().plus(delay);
         var lost = new ModSeq(9);
         while (clock.instant().isBefore(end)) {
-            assertEquals(ModSeq.ZERO, purges.dueLoss(ANNE, lost));
+            assertEquals(new ModSeq(5), purges.dueLoss(ANNE, lost));
             assertFalse(sweepRound(lost));
-            install(copies.find(ANNE).version(), "b", 1);
+            installPurged();
             lost = lost.next();
         }
 
@@ -257,7 +257,7 @@ class IndexCopiesTest {
     @Test
     void aShorterDelayAsksForThePurgeBeforeItDeletesTheCopy() {
         delay = Duration.ofDays(13);
-        install(Optional.empty(), "a", 1);
+        installPurged();
         assertFalse(sweepRound(new ModSeq(9)));
         clock.advance(Duration.ofDays(5));
         delay = Duration.ZERO;
@@ -386,5 +386,25 @@ class IndexCopiesTest {
             ids.remove(blob);
             store.delete(blob, chunks);
         }
+    }
+
+    private void installPurged() {
+        UUID version =
+                copies.plan(ANNE, copies.find(ANNE).version(), List.of(), true)
+                        .orElseThrow()
+                        .version();
+        assertTrue(
+                copies.install(
+                                ANNE,
+                                version,
+                                new IndexCopy("1", new ModSeq(7), List.of(), new ModSeq(5)))
+                        .isPresent());
+    }
+
+    @Test
+    void theFirstPurgeOfAnIndexDoesNotWait() {
+        delay = Duration.ofDays(13);
+        install(Optional.empty(), "a", 1);
+        assertTrue(sweepRound(new ModSeq(9)));
     }
 }

@@ -39,6 +39,8 @@ final class Indexes {
                             .sum();
             lab.figures().add("index-octets", octets / count);
             lab.figures().atMost("index-uploads", dailyUploads(lab, server, account) / octets, 0.1);
+            lab.figures()
+                    .atMost("discarded-copies", server.count("search_copies_discarded_total"), 0);
         }
     }
 
@@ -48,9 +50,9 @@ final class Indexes {
         return server.processorTime().minus(before);
     }
 
-    /** Counts from the first sweep on. */
+    /** Counts from the day after the first sweep. */
     private static double dailyUploads(Lab lab, WholeCulver server, AccountId account) {
-        int days = lab.size(16, 28);
+        int days = lab.size(15, 29);
 
         double uploaded = 0;
         for (int day = -2; day < days; day++) {
@@ -63,19 +65,19 @@ final class Indexes {
             lab.clock().jump(Duration.ofDays(1).plusMinutes(1));
             uploaded += sweep(server, account);
         }
-        if (copy(server, account).getPurgedSeq() == 0) {
+        if (uploaded == 0) {
             lab.figures().fail("the index was never purged");
         }
-        return uploaded / days;
+        return uploaded / (days - 1);
     }
 
-    /** Returns the octets that a purge has uploaded. */
+    /** Returns the octets that a purge has uploaded, but for the first, which never waits. */
     private static double sweep(WholeCulver server, AccountId account) {
         IndexCopy before = copy(server, account);
         server.sweep(account);
         awaitPurge(server, account);
         IndexCopy after = copy(server, account);
-        if (after.getPurgedSeq() == before.getPurgedSeq()) {
+        if (before.getPurgedSeq() == 0 || after.getPurgedSeq() == before.getPurgedSeq()) {
             return 0;
         }
         return after.getFilesList().stream()
