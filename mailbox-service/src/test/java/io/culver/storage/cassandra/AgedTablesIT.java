@@ -125,7 +125,7 @@ class AgedTablesIT {
         var login = new LoginName("ada");
         List<LoginName> alias = List.of(new LoginName("king"));
         DirectoryEntry entry =
-                new DirectoryEntry(login, accountIn(1), new PasswordHash("*"))
+                new DirectoryEntry(login, accountIn(1), new PasswordHash("$none"))
                         .with(login, Set.copyOf(alias));
         assertTrue(directory.add(entry) && directory.delete(login, Instant.ofEpochSecond(9)));
         index.remove(entry.account(), entry.names());
