@@ -1,16 +1,12 @@
 package io.culver.perf.ageing;
 
 import io.culver.model.AccountId;
+import io.culver.model.IndexCopy;
+import io.culver.model.ModSeq;
 import io.culver.perf.measure.BenchmarkMail;
 import io.culver.perf.measure.MailMixture;
 import io.culver.perf.server.WholeCulver;
-import io.culver.proto.IdCodec;
-import io.culver.proto.mailbox.v1.ChangesGrpc;
-import io.culver.proto.mailbox.v1.FindIndexRequest;
-import io.culver.proto.mailbox.v1.IndexCopy;
-import io.culver.proto.mailbox.v1.IndexFile;
-import io.culver.proto.mailbox.v1.IndexesGrpc;
-import io.culver.proto.mailbox.v1.LossesRequest;
+import io.culver.perf.server.grpc.UpkeepCalls;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,10 +28,10 @@ final class Indexes {
             server.deliver("ada", new BenchmarkMail(MailMixture.chosen()).messages(count));
             var _ = rebuild(server); // warms the JVMs up
             lab.figures().add("index-ms", (double) rebuild(server).toMillis() / count);
-            Lab.await(() -> copy(server, account).getFilesCount() > 0);
+            Lab.await(() -> !copy(server, account).files().isEmpty());
             double octets =
-                    copy(server, account).getFilesList().stream()
-                            .mapToDouble(IndexFile::getOctets)
+                    copy(server, account).files().stream()
+                            .mapToDouble(it -> it.size().octets())
                             .sum();
             lab.figures().add("index-octets", octets / count);
             lab.figures().atMost("index-uploads", dailyUploads(lab, server, account) / octets, 0.1);
@@ -77,34 +73,26 @@ final class Indexes {
         server.sweep(account);
         awaitPurge(server, account);
         IndexCopy after = copy(server, account);
-        if (before.getPurgedSeq() == 0 || after.getPurgedSeq() == before.getPurgedSeq()) {
+        if (before.purged().equals(ModSeq.ZERO) || after.purged().equals(before.purged())) {
             return 0;
         }
-        return after.getFilesList().stream()
-                .filter(it -> !before.getFilesList().contains(it))
-                .mapToDouble(IndexFile::getOctets)
+        return after.files().stream()
+                .filter(it -> !before.files().contains(it))
+                .mapToDouble(it -> it.size().octets())
                 .sum();
     }
 
     /** Waits until the copy has the purge that is due, if any is. */
     static void awaitPurge(WholeCulver server, AccountId account) {
-        long due =
-                ChangesGrpc.newBlockingStub(server.channel())
-                        .losses(
-                                LossesRequest.newBuilder()
-                                        .addAmong(IdCodec.encode(account))
-                                        .build())
-                        .getLostSeqs(0);
+        ModSeq due = new UpkeepCalls(server.channel(), account).dueLoss();
         Lab.await(() -> isPurged(copy(server, account), due));
     }
 
-    private static boolean isPurged(IndexCopy copy, long loss) {
-        return copy.getFilesCount() == 0 || copy.getPurgedSeq() >= loss;
+    private static boolean isPurged(IndexCopy copy, ModSeq loss) {
+        return copy.files().isEmpty() || !loss.isAfter(copy.purged());
     }
 
     private static IndexCopy copy(WholeCulver server, AccountId account) {
-        return IndexesGrpc.newBlockingStub(server.channel())
-                .find(FindIndexRequest.newBuilder().setAccountId(IdCodec.encode(account)).build())
-                .getCopy();
+        return new UpkeepCalls(server.channel(), account).copy();
     }
 }

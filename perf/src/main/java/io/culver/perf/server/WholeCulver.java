@@ -6,9 +6,7 @@ import io.culver.model.Secret;
 import io.culver.node.Operations;
 import io.culver.node.api.RecordJson;
 import io.culver.node.grpc.OperationsClient;
-import io.culver.proto.IdCodec;
-import io.culver.proto.mailbox.v1.SweepRequest;
-import io.culver.proto.mailbox.v1.SweepingGrpc;
+import io.culver.perf.server.grpc.UpkeepCalls;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
@@ -121,12 +119,7 @@ public final class WholeCulver implements AutoCloseable {
 
     /** Does for an account what a round of sweeping does. */
     public void sweep(AccountId account) {
-        var _ =
-                SweepingGrpc.newBlockingStub(channel())
-                        .sweep(
-                                SweepRequest.newBuilder()
-                                        .setAccountId(IdCodec.encode(account))
-                                        .build());
+        new UpkeepCalls(channel(), account).sweep();
     }
 
     /** A session that has selected INBOX. */
