@@ -32,7 +32,7 @@ class DeletionArchitectureTest {
     void oneClassDeletesCommittedContents() {
         assertCallers(
                 MessageStore.class,
-                "delete",
+                "delete|deleteAll",
                 "DeleteContents",
                 "Upload"); // its own, which no entry names
         assertCallers(
@@ -45,6 +45,7 @@ class DeletionArchitectureTest {
         assertCallers(
                 BlobStore.class,
                 "deleteOctets",
+                "DeleteContents",
                 "RowDeletion", // the bucket has them
                 "Returner"); // their metas were swept meanwhile
     }
