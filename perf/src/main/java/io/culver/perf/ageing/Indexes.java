@@ -10,12 +10,17 @@ import io.culver.perf.server.grpc.UpkeepCalls;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * What an index costs: to build it, and to keep its copy while the user deletes one old message a
  * day.
  */
 final class Indexes {
+    /** The retention, one wait for a purge, and a margin. */
+    private static final int DAYS = 20;
+
     private Indexes() {}
 
     static void run(Lab lab) throws IOException, InterruptedException {
@@ -46,12 +51,10 @@ final class Indexes {
         return server.processorTime().minus(before);
     }
 
-    /** Counts from the day after the first sweep. */
+    /** Counts whole periods, from the first purge, which never waits, to the last. */
     private static double dailyUploads(Lab lab, WholeCulver server, AccountId account) {
-        int days = lab.size(15, 29);
-
-        double uploaded = 0;
-        for (int day = -2; day < days; day++) {
+        NavigableMap<Integer, Double> purges = new TreeMap<>();
+        for (int day = 0; day < DAYS; day++) {
             try (ImapClient session = server.inbox("ada")) {
                 Sessions.expunge(
                         session,
@@ -59,21 +62,26 @@ final class Indexes {
                 Sessions.checkpoint(session);
             }
             lab.clock().jump(Duration.ofDays(1).plusMinutes(1));
-            uploaded += sweep(server, account);
+            double uploaded = sweep(server, account);
+            if (uploaded > 0) {
+                purges.put(day, uploaded);
+            }
         }
-        if (uploaded == 0) {
-            lab.figures().fail("the index was never purged");
+        if (purges.size() < 2) {
+            throw new IllegalStateException("the index was purged only on days " + purges.keySet());
         }
-        return uploaded / (days - 1);
+        int first = purges.firstKey();
+        return purges.tailMap(first, false).values().stream().mapToDouble(it -> it).sum()
+                / (purges.lastKey() - first);
     }
 
-    /** Returns the octets that a purge has uploaded, but for the first, which never waits. */
+    /** Returns the octets that a purge has uploaded. */
     private static double sweep(WholeCulver server, AccountId account) {
         IndexCopy before = copy(server, account);
         server.sweep(account);
         awaitPurge(server, account);
         IndexCopy after = copy(server, account);
-        if (before.purged().equals(ModSeq.ZERO) || after.purged().equals(before.purged())) {
+        if (after.purged().equals(before.purged())) {
             return 0;
         }
         return after.files().stream()
