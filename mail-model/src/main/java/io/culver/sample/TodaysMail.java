@@ -14,8 +14,6 @@ record TodaysMail(RandomChoices random, Prose prose) {
             List.of("ba de fi go ku la me ni po ru sa te vi wo zu en ar is on ul".split(" ", -1));
     private static final int RARE_WORDS = 100_000;
     private static final int SHOPS = 40;
-    private static final String STYLE =
-            "font-family:Helvetica,Arial,sans-serif;font-size:%spx;line-height:1.5;color:#%s;padding:%spx 24px;border-collapse:collapse;mso-table-lspace:0pt";
 
     /** {@link MailShape#ATTACHMENTS} has a file, {@link MailShape#HTML} is a newsletter. */
     MailShape shape() {
@@ -98,7 +96,8 @@ record TodaysMail(RandomChoices random, Prose prose) {
     }
 
     private String style() {
-        return STYLE.formatted(random.between(12, 24), random.hex(6), random.between(0, 32));
+        return "font-family:Helvetica,Arial,sans-serif;font-size:%spx;line-height:1.5;color:#%s;padding:%spx 24px;border-collapse:collapse;mso-table-lspace:0pt"
+                .formatted(random.between(12, 24), random.hex(6), random.between(0, 32));
     }
 
     private Part alternative(String text, String html) {

@@ -30,8 +30,6 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Signs, checks and renews grants. A front end gets a grant as a token: {@code 1 key-id signature
@@ -39,7 +37,6 @@ import org.slf4j.LoggerFactory;
  * that the token only says what to renew. Thread-safe.
  */
 public final class Grants {
-    private static final Logger log = LoggerFactory.getLogger(Grants.class);
 
     /** How long a grant is valid unless it is renewed. */
     public static final Duration VALIDITY = Duration.ofMinutes(15);

@@ -32,7 +32,7 @@ public record ListingTopic(
         NearlyFull nearlyFull,
         People people,
         AccountIds ids,
-        @Override List<Round> rounds)
+        List<Round> rounds)
         implements Topic {
     public static final Commands<ListingTopic> COMMANDS =
             new Commands<>(

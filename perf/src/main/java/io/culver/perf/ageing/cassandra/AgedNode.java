@@ -109,8 +109,8 @@ public final class AgedNode implements AutoCloseable {
                 ReservedPort.next(),
                 ReservedPort.next(),
                 process.datacenter(),
-                own.getString(0),
-                own.getUuid(1));
+                Objects.requireNonNull(own.getString(0)),
+                Objects.requireNonNull(own.getUuid(1)));
         session.close();
         process.stop();
         process.restart();
