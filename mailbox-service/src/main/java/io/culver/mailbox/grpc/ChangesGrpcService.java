@@ -213,7 +213,7 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
     private Optional<NewContents> sinceCopy(
             AccountOwner owner, ModSeq since, ContentsRequest request) {
         ModSeq known = known(request).seq();
-        return copyEndsAt.test(IdCodec.accountId(request.getAccountId()), known)
+        return copyEndsAt.test(IdCodec.accountId(request.getAccountId()), since)
                 ? owner.changes().contentsSinceSwept(since, known)
                 : Optional.empty();
     }

@@ -155,15 +155,16 @@ public final class AccountChanges {
      */
     public Optional<NewContents> contentsSinceSwept(ModSeq since, ModSeq known) {
         LoadedAccount now = upToDateIfIntact(since);
-        return unlessDamaged(() -> isSweptInThisLife(known, now), () -> false)
+        return unlessDamaged(() -> isSwept(known, now), () -> false)
+                        && now.state().lives().later().stream()
+                                .noneMatch(it -> it.first().isAfter(since))
                 ? Optional.of(unswept(now, since))
                 : Optional.empty();
     }
 
-    private boolean isSweptInThisLife(ModSeq entry, LoadedAccount now) {
+    private boolean isSwept(ModSeq entry, LoadedAccount now) {
         return hashOf(entry, now).isEmpty()
-                && !entry.isAfter(checkpointer.installedAt(timeline.head()).retained().swept())
-                && now.state().lives().later().stream().noneMatch(it -> it.first().isAfter(entry));
+                && !entry.isAfter(checkpointer.installedAt(timeline.head()).retained().swept());
     }
 
     /** Searches need no history, so they continue if only the past is damaged. */
