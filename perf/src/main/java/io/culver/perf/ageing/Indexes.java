@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * What an index costs: to build it, and to keep its copy while the user deletes one old message a
@@ -20,6 +21,9 @@ import java.util.TreeMap;
 final class Indexes {
     /** The retention, one wait for a purge, and a margin. */
     private static final int DAYS = 20;
+
+    /** A purge that has lost a race waits for the next round of sweeping to request it again. */
+    private static final int QUESTIONS_PER_ROUND = 80;
 
     private Indexes() {}
 
@@ -93,7 +97,13 @@ final class Indexes {
     /** Waits until the copy has the purge that is due, if any is. */
     static void awaitPurge(WholeCulver server, AccountId account) {
         ModSeq due = new UpkeepCalls(server.channel(), account).dueLoss();
-        Lab.await(() -> isPurged(copy(server, account), due));
+        var questions = new AtomicInteger();
+        Lab.await(() -> {
+            if (questions.incrementAndGet() % QUESTIONS_PER_ROUND == 0) {
+                server.sweep(account);
+            }
+            return isPurged(copy(server, account), due);
+        });
     }
 
     private static boolean isPurged(IndexCopy copy, ModSeq loss) {
