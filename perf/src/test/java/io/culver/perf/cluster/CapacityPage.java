@@ -47,6 +47,15 @@ final class CapacityPage {
     }
 
     CapacityPage(String page, Results results) {
+        this(page, results, "");
+    }
+
+    /** The same with the file of {@code perf/ageing}. */
+    CapacityPage(String page, Results results, String ageing) {
+        ageing.lines()
+                .filter(it -> !it.startsWith("#"))
+                .map(it -> it.split("\t", 2))
+                .forEach(it -> define(it[0], it[1]));
         this.results = results;
         List<String> head = List.of();
         for (String text : page.lines().toList()) {
@@ -91,6 +100,8 @@ final class CapacityPage {
                             like(line.cells().getLast(), evaluate(line.formula(), n, ALL_CORES))));
         } else if (line.isIn("Size")) {
             figures.add(rounded(value(line.name(), 1, ALL_CORES), 4));
+        } else if (line.isIn("Figure")) {
+            figures.add(rounded(value(line.name(), 1, ALL_CORES), 3));
         } else if (line.isIn("Unit of work")) {
             Figures unit = measured(Row.parse(line.name()));
             Stream.of(

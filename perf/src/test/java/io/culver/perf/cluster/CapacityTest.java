@@ -37,8 +37,9 @@ class CapacityTest {
     void pageAndDrawingFollowFromTheMeasurements() throws IOException {
         Path text = ROOT.resolve("docs/operating/capacity.md");
         Path drawing = ROOT.resolve("docs/images/capacity.svg");
-        var results = Results.parse(Files.readString(ROOT.resolve("perf/results/cluster.tsv")));
-        var page = new CapacityPage(Files.readString(text), results);
+        // Later rows replace earlier ones. Only the notes of today's mail count.
+        var results = Results.parse(kept("cluster").replaceAll("(?m)^#.*\n", "") + kept("today"));
+        var page = new CapacityPage(Files.readString(text), results, kept("ageing"));
         if ("rewrite".equals(System.getProperty("capacity"))) {
             Files.writeString(text, page.text());
             Files.writeString(drawing, PriceDrawing.of(page));
@@ -70,5 +71,9 @@ class CapacityTest {
         assertEquals(25, Formula.value("1,000 ÷ a × 50 ms", _ -> 2), 1e-9);
         assertEquals(-2048, Formula.value("2 KiB (1 − `two`)", _ -> 2));
         assertThrows(IllegalArgumentException.class, () -> Formula.value("(a + 1", _ -> 2));
+    }
+
+    private static String kept(String run) throws IOException {
+        return Files.readString(ROOT.resolve("perf/results/" + run + ".tsv"));
     }
 }
