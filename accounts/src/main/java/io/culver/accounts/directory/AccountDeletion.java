@@ -72,7 +72,7 @@ public final class AccountDeletion {
             Clock clock) {
         this.store = store;
         this.directory = store.directory();
-        this.names = new AccountNames(directory);
+        this.names = new AccountNames(store);
         this.deletedNames = new DeletedNames(store);
         this.groups = new Groups(store);
         this.mail = mail;

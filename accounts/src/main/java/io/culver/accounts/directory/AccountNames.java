@@ -3,8 +3,10 @@ package io.culver.accounts.directory;
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Intent;
+import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -27,6 +29,7 @@ import java.util.function.UnaryOperator;
  */
 public final class AccountNames {
     private final AccountDirectory directory;
+    private final Registry registry;
 
     private final BiConsumer<Release, String> requireUpgraded;
 
@@ -35,13 +38,14 @@ public final class AccountNames {
             new CopyOnWriteArrayList<>();
 
     /** For those who add no alias. */
-    AccountNames(AccountDirectory directory) {
-        this(directory, (_, _) -> {});
+    AccountNames(AccountStore store) {
+        this(store, (_, _) -> {});
     }
 
-    AccountNames(AccountDirectory directory, BiConsumer<Release, String> requireUpgraded) {
+    AccountNames(AccountStore store, BiConsumer<Release, String> requireUpgraded) {
         this.requireUpgraded = requireUpgraded;
-        this.directory = directory;
+        this.directory = store.directory();
+        this.registry = store.registry();
     }
 
     /** Sets what refuses a name that an operator gives, although no account has it. */
@@ -73,8 +77,15 @@ public final class AccountNames {
                 .findFirst();
     }
 
-    /** Finds an account under any name, by reading the whole directory. */
+    /**
+     * Finds an account under any name, for a caller who would otherwise delete its mail. Reads the
+     * whole directory unless a recorded rename leads to it: versions before 0.6 recorded none.
+     */
     public Optional<DirectoryEntry> search(AccountId account) {
+        return find(account, LoginsByAccountId.recorded(registry, account)).or(() -> scan(account));
+    }
+
+    private Optional<DirectoryEntry> scan(AccountId account) {
         List<DirectoryEntry> found = new ArrayList<>();
         directory.forEach(it -> {
             if (it.account().equals(account)) {

@@ -65,7 +65,7 @@ public final class Accounts {
         this.store = store;
         this.directory = store.directory();
         this.names =
-                new AccountNames(directory, (release, use) -> requireUpgraded.accept(release, use));
+                new AccountNames(store, (release, use) -> requireUpgraded.accept(release, use));
         this.groups = new Groups(store);
         this.intents = new Intents(store.registry(), clock, random);
         this.deletion = new AccountDeletion(store, mail, this::announce, intents, clock);

@@ -46,7 +46,7 @@ public final class Groups {
     private final Registry registry;
 
     public Groups(AccountStore store) {
-        this.names = new AccountNames(store.directory());
+        this.names = new AccountNames(store);
         this.records = store.sharing();
         this.registry = store.registry();
     }

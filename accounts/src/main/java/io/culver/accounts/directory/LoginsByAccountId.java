@@ -21,6 +21,7 @@ import io.culver.model.login.PastNames;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -106,6 +107,18 @@ public final class LoginsByAccountId {
                     recent.put(account, read);
                     return read;
                 });
+    }
+
+    /** The names that an account may have now, by its record. */
+    static List<LoginName> recorded(Registry registry, AccountId account) {
+        return registry
+                .find(section(account), account.toString())
+                .flatMap(LoginsByAccountId::read)
+                .stream()
+                .flatMap(it ->
+                        Stream.concat(Stream.of(it.periods().getLast()), it.intended().stream()))
+                .map(PastNames.Period::login)
+                .toList();
     }
 
     /** Has each new name recorded from now on. */

@@ -8,6 +8,7 @@ import io.culver.accounts.limits.IntentLimits;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.EmailId;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.site.Hook;
@@ -105,5 +106,24 @@ class RepeatedArrivalTest extends ExpiredMailFixture {
                     out.write('b');
                 });
         assertEquals("ab", Files.readString(file));
+    }
+
+    @Test
+    void anAccountThatIsHereUnderAnotherNameIsFoundWithoutAScan() throws IOException {
+        Store shared = MemoryStore.open();
+        TaskNode first = nodeOn(shared);
+        byte[] pack = pack(OPERATOR);
+        assertEquals(0, unpack(first, OPERATOR, pack, false));
+        first.accounts().names().rename(NAME, new LoginName("renamed@example.org"), false);
+        Hook lostRange =
+                (name, _, call) -> {
+                    if (name.equals("AccountDirectory.forEach")) {
+                        throw new MailException(MailError.UNAVAILABLE, "a range has no quorum");
+                    }
+                    return call.get();
+                };
+        TaskNode second = nodeOn(Hook.before(shared, () -> lostRange));
+
+        refuses(MailError.ALREADY_EXISTS, () -> unpack(second, OPERATOR, pack, false));
     }
 }
