@@ -95,8 +95,8 @@ public final class MailTables {
                             "log_position",
                             List.of("LOG_POSITION"),
                             new Bound(
-                                    "a 1,024th of the accounts that wait for the spam filter, a standby or a receiver of 0.3",
-                                    "about 64; then they are merged into one"),
+                                    "a 1,024th of the accounts that the spam filter, a standby or a receiver of 0.3 awaits",
+                                    "about 64; then merged"),
                             Fate.ofAccount(
                                     SHIPPED, STAYS, Erasure.byTopic("when it is next served"))),
                     new StoredTable(
