@@ -22,6 +22,7 @@ public final class IntentCodec {
                         .setAttempt(intent.attempt().toString())
                         .setFreeFrom(intent.freeFrom().toEpochMilli())
                         .addAllEmailBlocks(intent.emailBlocks())
+                        .setRemovedFrom(intent.removedFrom())
                         .build());
     }
 
@@ -39,6 +40,7 @@ public final class IntentCodec {
                 Instant.ofEpochMilli(it.getSince()),
                 UUID.fromString(it.getAttempt()),
                 Instant.ofEpochMilli(it.getFreeFrom()),
-                it.getEmailBlocksList());
+                it.getEmailBlocksList(),
+                it.getRemovedFrom());
     }
 }

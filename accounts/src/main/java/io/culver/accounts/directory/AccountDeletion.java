@@ -339,10 +339,10 @@ public final class AccountDeletion {
      * Removes the data of a deleted account.
      *
      * @param isWanted whether the record, which is read anew, still asks for that
-     * @param work calls its second argument between its steps, and {@link #forget} or {@link #hide}
-     *     at its end
+     * @param work renews the claim between its steps, and calls {@link #forget} or {@link #hide} at
+     *     its end
      */
-    public record Removal(Predicate<Deletion> isWanted, BiConsumer<Deletion, Runnable> work) {}
+    public record Removal(Predicate<Deletion> isWanted, BiConsumer<Deletion, Claim> work) {}
 
     /**
      * Runs a removal as the account's only operation. Of a live account, it only deletes the
@@ -370,7 +370,7 @@ public final class AccountDeletion {
         if (live.isPresent()) {
             keep(live.get());
         } else {
-            removal.work.accept(deletion.get(), claim::renewIfDue);
+            removal.work.accept(deletion.get(), claim);
         }
     }
 

@@ -101,7 +101,15 @@ public final class Claim {
 
     /** Records where contents are about to be written, so that a finisher finds them. */
     public void note(long emailBlock) {
-        Intent next = intent.plus(emailBlock);
+        store(intent.plus(emailBlock));
+    }
+
+    /** Records how far an erasure has come, so that a finisher continues there. */
+    public void noteRemovedFrom(long email) {
+        store(intent.withRemovedFrom(email));
+    }
+
+    private void store(Intent next) {
         change(own -> {
             if (rows.swap(
                     Optional.of(own), next.claimedBy(next.attempt(), own.intent().freeFrom()))) {

@@ -205,6 +205,20 @@ public final class Intents {
         }
     }
 
+    /**
+     * Lets all erasures begin anew. A cluster's backup can have a position that is newer than its
+     * contents. No node may run.
+     */
+    public void forgetPositions() {
+        for (DirectorySlice slice : DirectorySlice.ALL) {
+            for (IntentRows.Stored it : rows.list(slice)) {
+                if (it.intent().removedFrom() != 0) {
+                    var _ = rows.swap(Optional.of(it), it.intent().withRemovedFrom(0));
+                }
+            }
+        }
+    }
+
     /** Renews the claims of this node. Without any, it reads nothing. */
     public void renewClaims() {
         own.values().removeIf(it -> it.state() == Claim.State.OVER);

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
  * @param attempt the one that has claimed it
  * @param freeFrom when another attempt may take it over
  * @param emailBlocks those in which an arrival may have written contents
+ * @param removedFrom the email id from which on an erasure has deleted all contents; 0 if it has
+ *     not begun
  */
 public record Intent(
         AccountId account,
@@ -23,7 +25,8 @@ public record Intent(
         Instant since,
         UUID attempt,
         Instant freeFrom,
-        List<Long> emailBlocks) {
+        List<Long> emailBlocks,
+        long removedFrom) {
     public Intent {
         names = List.copyOf(names);
         emailBlocks = List.copyOf(emailBlocks);
@@ -31,7 +34,7 @@ public record Intent(
 
     /** One that no attempt has claimed. */
     public static Intent of(AccountId account, Kind kind, List<LoginName> names, Instant time) {
-        return new Intent(account, kind, names, time, new UUID(0, 0), time, List.of());
+        return new Intent(account, kind, names, time, new UUID(0, 0), time, List.of(), 0);
     }
 
     /** What is done. The names are a stored format. */
@@ -62,7 +65,7 @@ public record Intent(
     }
 
     public Intent claimedBy(UUID other, Instant until) {
-        return new Intent(account, kind, names, since, other, until, emailBlocks);
+        return new Intent(account, kind, names, since, other, until, emailBlocks, removedFrom);
     }
 
     public Intent plus(long emailBlock) {
@@ -73,7 +76,12 @@ public record Intent(
                 since,
                 attempt,
                 freeFrom,
-                Stream.concat(emailBlocks.stream(), Stream.of(emailBlock)).toList());
+                Stream.concat(emailBlocks.stream(), Stream.of(emailBlock)).toList(),
+                removedFrom);
+    }
+
+    public Intent withRemovedFrom(long email) {
+        return new Intent(account, kind, names, since, attempt, freeFrom, emailBlocks, email);
     }
 
     /** What remains of this intent at its end. */

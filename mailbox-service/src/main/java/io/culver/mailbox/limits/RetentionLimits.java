@@ -49,6 +49,9 @@ public final class RetentionLimits {
     /** Contents deleted in one batch: their metadata is read at once. */
     public static final int SWEPT_AT_ONCE = 500;
 
+    /** The removal of an account stores its position after this many batches. */
+    public static final int BATCHES_PER_POSITION = 10;
+
     /**
      * Unused ids after which a deleted account with a damaged log is taken to have no more
      * contents.

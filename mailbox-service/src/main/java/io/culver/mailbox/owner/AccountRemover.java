@@ -4,11 +4,13 @@ import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
+import io.culver.model.EmailId;
 import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * Deletes all data of a deleted account: first its contents, then the log, without which the
@@ -18,12 +20,12 @@ import java.util.Optional;
 final class AccountRemover {
     private final AccountId account;
     private final OwnerEnvironment environment;
-    private final Runnable pause;
+    private final RemovalProgress progress;
 
-    AccountRemover(AccountId account, OwnerEnvironment environment, Runnable pause) {
+    AccountRemover(AccountId account, OwnerEnvironment environment, RemovalProgress progress) {
         this.account = account;
         this.environment = environment;
-        this.pause = pause;
+        this.progress = progress;
     }
 
     /**
@@ -61,22 +63,25 @@ final class AccountRemover {
     private void deleteContents(Head head) {
         var emails = new ReservedEmails(account, environment);
         long unswept = emails.firstUnswept(head);
-        emails.skipped(head).forEach(it -> delete(it, unswept));
-        emails.ranges(head).reversed().forEach(it -> delete(it, unswept));
+        for (Lives.Emails it : emails.skipped(head)) {
+            delete(it.from(), it.to(), unswept, _ -> {});
+        }
+        for (Lives.Emails it : emails.ranges(head).reversed()) {
+            delete(
+                    it.from(),
+                    Math.min(it.to(), progress.removedFrom()),
+                    unswept,
+                    progress::reached);
+        }
         environment.contents().forget(account);
     }
 
-    private void delete(Lives.Emails range, long unswept) {
-        for (long to = range.to(); to > range.from(); to -= RetentionLimits.SWEPT_AT_ONCE) {
-            int deleted =
-                    environment
-                            .contents()
-                            .deleteAll(
-                                    account,
-                                    ReservedEmails.emailsBefore(to, range.from()),
-                                    unswept);
-            environment.metrics().swept(deleted);
-            pause.run();
+    private void delete(long from, long end, long unswept, LongConsumer reached) {
+        for (long to = end; to > from; to -= RetentionLimits.SWEPT_AT_ONCE) {
+            List<EmailId> batch = ReservedEmails.emailsBefore(to, from);
+            environment.metrics().swept(environment.contents().deleteAll(account, batch, unswept));
+            reached.accept(batch.getFirst().value());
+            progress.pause();
         }
     }
 }

@@ -151,13 +151,9 @@ public final class AccountRetention {
                 sweeper.isDue(head, stored), root.map(AccountLosses::last).orElse(ModSeq.ZERO));
     }
 
-    /**
-     * Deletes all data of a closed account. Can be repeated after a failure.
-     *
-     * @param pause called between batches, to limit the rate; may throw to stop
-     */
-    public void remove(AccountId account, Runnable pause) {
-        new AccountRemover(account, environment, pause).remove();
+    /** Deletes all data of a closed account. Can be repeated after a failure. */
+    public void remove(AccountId account, RemovalProgress progress) {
+        new AccountRemover(account, environment, progress).remove();
     }
 
     /** Deletes all contents of a closed account at once, and keeps the rest until it is removed. */

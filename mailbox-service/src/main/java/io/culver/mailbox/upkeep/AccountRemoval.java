@@ -1,8 +1,11 @@
 package io.culver.mailbox.upkeep;
 
 import io.culver.accounts.directory.AccountDeletion;
+import io.culver.accounts.intent.Claim;
 import io.culver.accounts.store.Deletion;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.RemovalProgress;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.store.ExpiryRows;
 import io.culver.mailbox.store.RetentionSettings;
@@ -62,30 +65,22 @@ public final class AccountRemoval {
     public void remove(Deletion deletion, Runnable pause) {
         AccountId account = deletion.entry().account();
         if (!deletion.isErased() || !owners.guard().keeps(account)) {
-            BiConsumer<Deletion, Runnable> work =
-                    (found, renewal) -> removeClaimed(found, both(pause, renewal));
+            BiConsumer<Deletion, Claim> work = (found, claim) -> removeClaimed(found, claim, pause);
             accounts.remove(
                     account,
                     new AccountDeletion.Removal(it -> it.time().equals(deletion.time()), work));
         }
     }
 
-    private static Runnable both(Runnable first, Runnable second) {
-        return () -> {
-            first.run();
-            second.run();
-        };
-    }
-
     /** Has rounds continue the removals that were interrupted. */
     public void finishInterrupted() {
-        BiConsumer<Deletion, Runnable> work =
-                (found, renewal) -> removeClaimed(found, both(Step::giveWay, renewal));
+        BiConsumer<Deletion, Claim> work =
+                (found, claim) -> removeClaimed(found, claim, Step::giveWay);
         accounts.finishRemovalsBy(new AccountDeletion.Removal(this::isDue, work));
     }
 
     /** As {@link #remove}, within an {@link AccountDeletion.Removal}. */
-    public void removeClaimed(Deletion deletion, Runnable pause) {
+    public void removeClaimed(Deletion deletion, Claim claim, Runnable pause) {
         AccountId account = deletion.entry().account();
         boolean isKept = owners.guard().keeps(account);
         if (isKept && deletion.isErased()) {
@@ -106,7 +101,7 @@ public final class AccountRemoval {
             deletePositions(account);
             accounts.hide(deletion.entry());
         } else {
-            owners.retention().remove(account, pause);
+            owners.retention().remove(account, new StoredProgress(claim, pause));
             uidls.deleteAll(account);
             retentions.delete(account);
             expiries.delete(account);
@@ -118,5 +113,36 @@ public final class AccountRemoval {
 
     private void deletePositions(AccountId account) {
         positions.find(account).ifPresent(it -> positions.delete(account, it));
+    }
+
+    /** Keeps the position in the account's intent. */
+    private static final class StoredProgress implements RemovalProgress {
+        private final Claim claim;
+        private final Runnable pause;
+        private int batches;
+
+        StoredProgress(Claim claim, Runnable pause) {
+            this.claim = claim;
+            this.pause = pause;
+        }
+
+        @Override
+        public long removedFrom() {
+            long stored = claim.intent().removedFrom();
+            return stored == 0 ? Long.MAX_VALUE : stored;
+        }
+
+        @Override
+        public void reached(long email) {
+            if (++batches % RetentionLimits.BATCHES_PER_POSITION == 0) {
+                claim.noteRemovedFrom(email);
+            }
+        }
+
+        @Override
+        public void pause() {
+            pause.run();
+            claim.renewIfDue();
+        }
     }
 }

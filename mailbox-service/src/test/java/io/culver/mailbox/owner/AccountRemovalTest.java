@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.directory.AccountDeletion;
 import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.intent.Intents;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
+import io.culver.accounts.store.Intent;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.accounts.store.StoredCredential;
 import io.culver.mailbox.codec.meta.ContentBlob;
@@ -17,6 +19,7 @@ import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.SweepShare;
+import io.culver.mailbox.upkeep.AccountRemoval;
 import io.culver.mailbox.upkeep.SweepRounds;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
@@ -40,6 +43,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +57,9 @@ class AccountRemovalTest {
 
     private static final List<EmailId> EMAILS =
             LongStream.range(1, 1000).mapToObj(EmailId::new).toList();
+
+    /** The batches of the large account, with the ids that are reserved ahead. */
+    private static final int LARGE = 32;
 
     private final ManualClock clock = new ManualClock();
     private final OwnerRig rig = new OwnerRig(31).with(clock);
@@ -342,5 +349,50 @@ class AccountRemovalTest {
         round();
         assertEquals(before, contents());
         assertEquals(1, deletions());
+    }
+
+    @Test
+    void anotherNodeContinuesAtTheStoredPosition() {
+        interruptALargeRemoval();
+
+        int batches = batchesOfTheRest();
+        assertEquals(LARGE - 2 * RetentionLimits.BATCHES_PER_POSITION, batches);
+        assertNothingLeft();
+    }
+
+    @Test
+    void aRestoredStoreDoesNotTrustThePosition() {
+        interruptALargeRemoval();
+
+        rig.intents().forgetPositions();
+
+        assertEquals(LARGE, batchesOfTheRest());
+        assertNothingLeft();
+    }
+
+    /** Stops after 22 batches. */
+    private void interruptALargeRemoval() {
+        fill();
+        AccountOwner owner = rig.owner();
+        for (int i = 0; i < 25; i++) {
+            var _ = owner.newEmailIds(RetentionLimits.SWEPT_AT_ONCE);
+        }
+        delete();
+        clock.advance(Duration.ofDays(15));
+        pausesUntilTheEnd = 22;
+        assertThrows(CancellationException.class, this::round);
+    }
+
+    private int batchesOfTheRest() {
+        var batches = new AtomicInteger();
+        AccountRemoval removal = rig.removals(rig.node());
+        var deletion =
+                rig.store().accounts().directory().findDeletion(OwnerRig.ACCOUNT).orElseThrow();
+        Intents intents = rig.intents();
+        intents.finishBy(
+                Intent.Kind.ERASURE,
+                it -> removal.removeClaimed(deletion, it, batches::incrementAndGet));
+        DirectorySlice.ALL.forEach(intents::finishAbandoned);
+        return batches.get();
     }
 }

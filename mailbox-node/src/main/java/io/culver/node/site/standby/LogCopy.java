@@ -159,7 +159,7 @@ public record LogCopy(
         }
         Runnable pause = () -> node.pause(Duration.ZERO);
         DeletionGuard.whileCopyingAnew(
-                account, () -> node.owners().retention().remove(account, pause));
+                account, () -> node.owners().retention().remove(account, pause::run));
     }
 
     /**

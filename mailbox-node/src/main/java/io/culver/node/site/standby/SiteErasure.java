@@ -1,6 +1,7 @@
 package io.culver.node.site.standby;
 
 import io.culver.accounts.directory.AccountDeletion;
+import io.culver.accounts.intent.Claim;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Deletion;
 import io.culver.mailbox.peer.StandbyWork;
@@ -157,7 +158,7 @@ public record SiteErasure(StandbyNode node, boolean knowsOfHolds) {
     }
 
     /** Sweeping completes it after a failure. */
-    private void remove(Deletion deletion, Runnable pause) {
+    private void remove(Deletion deletion, Claim claim) {
         AccountId account = deletion.entry().account();
         // Not yet Deletion.erased, which under a legal hold means that nothing is left to do.
         Deletion due = Deletion.givenUp(deletion.entry());
@@ -168,6 +169,6 @@ public record SiteErasure(StandbyNode node, boolean knowsOfHolds) {
         if (!isUnderHold(due)) {
             node.owners().retention().removeContents(account);
         }
-        node.core().removal().removeClaimed(due, pause);
+        node.core().removal().removeClaimed(due, claim, () -> {});
     }
 }
