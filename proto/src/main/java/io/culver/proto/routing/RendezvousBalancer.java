@@ -147,6 +147,7 @@ final class RendezvousBalancer extends LoadBalancer {
                     new WeightStream(
                             node.subchannel.asChannel(),
                             helper,
+                            ring.introduction(),
                             weight -> {
                                 node.weight = weight;
                                 publish();

@@ -23,6 +23,7 @@ public final class Ring {
     private final boolean isWeighted;
     private volatile Routes routes;
     private volatile Set<String> known = Set.of();
+    private volatile Optional<Introduction> introduction = Optional.empty();
 
     Ring(Set<String> ready, boolean isWeighted) {
         this.isWeighted = isWeighted;
@@ -32,6 +33,15 @@ public final class Ring {
     /** Whether the nodes are asked for their weights. Otherwise all have the full one. */
     boolean isWeighted() {
         return isWeighted;
+    }
+
+    /** To be called before the channel connects. */
+    public void introduce(Introduction own) {
+        introduction = Optional.of(own);
+    }
+
+    Optional<Introduction> introduction() {
+        return introduction;
     }
 
     /** The present routes. */

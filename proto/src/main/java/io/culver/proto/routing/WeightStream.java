@@ -8,6 +8,7 @@ import io.grpc.Context;
 import io.grpc.LoadBalancer;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -19,6 +20,7 @@ final class WeightStream implements StreamObserver<NodeWeight> {
     private static final int RETRY_SECONDS = 5;
 
     private final Channel node;
+    private final FollowWeightRequest request;
     private final LoadBalancer.Helper helper;
     private final Consumer<Weight> listener;
 
@@ -27,7 +29,13 @@ final class WeightStream implements StreamObserver<NodeWeight> {
 
     private boolean hasWeight;
 
-    WeightStream(Channel node, LoadBalancer.Helper helper, Consumer<Weight> listener) {
+    WeightStream(
+            Channel node,
+            LoadBalancer.Helper helper,
+            Optional<Introduction> own,
+            Consumer<Weight> listener) {
+        this.request =
+                own.map(Introduction::request).orElseGet(FollowWeightRequest::getDefaultInstance);
         this.node = node;
         this.helper = helper;
         this.listener = listener;
@@ -35,7 +43,7 @@ final class WeightStream implements StreamObserver<NodeWeight> {
 
     void open() {
         if (!context.isCancelled()) {
-            var request = FollowWeightRequest.getDefaultInstance();
+
             context.run(() -> WeightsGrpc.newStub(node).follow(request, this));
         }
     }
