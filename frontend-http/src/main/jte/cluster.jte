@@ -11,7 +11,11 @@
 @param boolean isWell
 
 @template.part.page(v, title = "cluster.title", lead = t.say("cluster.lead"), content = @`
-    <div class="alert ${isWell ? "alert-success" : "alert-danger"}">${t.text(isWell ? "cluster.well" : "cluster.unwell")}</div>
+    @if(cluster.health().isPresent())
+        @template.part.verdict(v, cluster.health().get())
+    @else
+        <div class="alert ${isWell ? "alert-success" : "alert-danger"}">${t.text(isWell ? "cluster.well" : "cluster.unwell")}</div>
+    @endif
     !{var own = t.text("cluster.this-process");}
     <div class="card card-body">
         @template.part.tier(v, "cluster.front-ends", nodes = @`
@@ -60,6 +64,16 @@
             `)
         @endif
     </div>
+    @if(cluster.health().isPresent() && !cluster.oneProcess())
+        <div class="card card-body">
+            @template.part.tier(v, "cluster.processes", nodes = @`
+                @for(var it : cluster.health().get().processes())
+                    @template.part.node(v, it.name(), "cluster.node.connected", "",
+                        t.name(List.of(it.role(), it.version().map(version -> version.number()).orElse("< 0.6"))))
+                @endfor
+            `)
+        </div>
+    @endif
     @if(site.isPresent())
         !{var standby = site.get();}
         <div class="alert ${standby.isFollowed() ? "alert-success" : "alert-danger"}">

@@ -672,6 +672,9 @@ culver:
     # The address and port for health checks and metrics.
     address: 127.0.0.1
     port: 8143
+    # A file with the least number of processes of each role, in lines such as `mailbox: 3`. Mailbox nodes read it again
+    # when it changes. See docs/operating/monitoring.md#one-look.
+    expected-processes: ""
 
   tracing:
     # The OpenTelemetry collector that gets traces by OTLP over gRPC, such as `http://127.0.0.1:4317`. If empty,

@@ -159,5 +159,5 @@ def administer(_, you):
     you.lacks("auditor")
 
     you.press("Cluster")
-    you.reads("All parts respond", "Mailbox nodes")
+    you.reads("nothing is missing", "Mailbox nodes")
     you.inspect("cluster")

@@ -19,6 +19,7 @@ import io.culver.node.backup.BackupTopic;
 import io.culver.node.backup.Renewals;
 import io.culver.node.backup.StoreStart;
 import io.culver.node.cluster.ClusterTopic;
+import io.culver.node.cluster.HealthCheck;
 import io.culver.node.dialogue.DialogueTopic;
 import io.culver.node.domain.DomainTopic;
 import io.culver.node.earlier.EarlierTopic;
@@ -360,6 +361,15 @@ public final class MailboxNode implements AutoCloseable {
 
     public HoldTopic holds() {
         return holds;
+    }
+
+    public HealthCheck health() {
+        return topics.stream()
+                .filter(ClusterTopic.class::isInstance)
+                .map(ClusterTopic.class::cast)
+                .findFirst()
+                .orElseThrow()
+                .health();
     }
 
     public SiteTopic sites() {

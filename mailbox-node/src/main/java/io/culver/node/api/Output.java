@@ -50,4 +50,11 @@ public interface Output {
 
     /** Makes the command's exit code 1. */
     void fails();
+
+    /** Sets the command's exit code. */
+    default void exitWith(int code) {
+        if (code != 0) {
+            fails();
+        }
+    }
 }

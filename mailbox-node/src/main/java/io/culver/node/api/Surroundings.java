@@ -15,4 +15,8 @@ import java.util.function.Supplier;
  * @param mailbox the mailbox nodes; absent in a process with all roles
  */
 public record Surroundings(
-        Path data, Supplier<Channel> own, Nodes search, Optional<Nodes> mailbox) {}
+        Path data, Supplier<Channel> own, Nodes search, Optional<Nodes> mailbox, Sensors sensors) {
+    public Surroundings(Path data, Supplier<Channel> own, Nodes search, Optional<Nodes> mailbox) {
+        this(data, own, search, mailbox, Sensors.NONE);
+    }
+}

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param version that of the node which has made this report; absent before 0.4
  * @param copySince when this store was restored from a backup, until it is declared the original
  * @param lastBackup when it began; absent before the first one
+ * @param health absent before 0.6
  */
 public record ClusterState(
         boolean oneProcess,
@@ -28,7 +29,8 @@ public record ClusterState(
         Optional<OpenTasks> tasks,
         Optional<Version> version,
         Optional<Instant> copySince,
-        Optional<Instant> lastBackup) {
+        Optional<Instant> lastBackup,
+        Optional<Health> health) {
     public enum Readiness {
         READY,
         JOINING,

@@ -34,11 +34,17 @@ public record ClusterTopic(
         Function<Caller, OpenTasks> openTasks,
         Optional<ObjectCommands> objects,
         Supplier<Optional<Instant>> lastBackup,
-        Optional<UntunedTables> untuned)
+        Optional<UntunedTables> untuned,
+        HealthCheck health)
         implements Topic {
     public static final Commands<ClusterTopic> COMMANDS =
             new Commands<>(
-                    List.of(AdoptStore.class, ShowCluster.class, TuneTables.class),
+                    List.of(
+                            AdoptStore.class,
+                            CheckCluster.class,
+                            ShowCluster.class,
+                            ShowOutage.class,
+                            TuneTables.class),
                     Map.of("cluster", "Shows the state of the cluster."));
 
     public static ClusterTopic of(
@@ -61,7 +67,8 @@ public record ClusterTopic(
                         .store()
                         .blobs()
                         .compaction()
-                        .map(it -> new UntunedTables(it, core.node().meters())));
+                        .map(it -> new UntunedTables(it, core.node().meters())),
+                HealthCheck.of(core, process, objects.configured()));
     }
 
     @Override

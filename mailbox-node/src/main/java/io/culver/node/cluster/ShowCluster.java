@@ -45,6 +45,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
     public ClusterState run(Call<ClusterTopic> on) {
         Surroundings process = on.topic().process();
         boolean isOne = process.mailbox().isEmpty();
+        Health health = on.topic().health().now();
         Optional<OpenTasks> tasks = tasks(on);
         return new ClusterState(
                 isOne,
@@ -76,7 +77,8 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                 tasks,
                 Optional.of(Version.OWN),
                 tasks.flatMap(_ -> on.topic().copy().since()),
-                tasks.flatMap(_ -> on.topic().lastBackup().get()));
+                tasks.flatMap(_ -> on.topic().lastBackup().get()),
+                Optional.of(health));
     }
 
     private static List<ClusterState.MailboxNode> mailboxNodes(Ring ring, Call<ClusterTopic> on) {
@@ -185,6 +187,12 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                         out.line(
                                 "copy of a backup since %s: %s",
                                 it.truncatedTo(ChronoUnit.SECONDS), StoreCopy.CONSEQUENCE));
+        state.health().filter(_ -> !state.oneProcess()).ifPresent(it -> printHealth(it, out));
+    }
+
+    private static void printHealth(Health health, Output out) {
+        health.processes().forEach(it -> out.line("%s", it.line()));
+        health.faults().forEach(it -> out.line("missing %s", it.line()));
     }
 
     /** In lines of their own, as programs read the others. */

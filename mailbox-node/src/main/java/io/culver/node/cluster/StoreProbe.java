@@ -1,4 +1,4 @@
-package io.culver.standalone.server;
+package io.culver.node.cluster;
 
 import io.culver.model.LoginName;
 import java.util.List;

@@ -2,10 +2,15 @@ package io.culver.mailbox.grpc;
 
 import io.culver.mailbox.handover.AccountsInUse;
 import io.culver.mailbox.handover.OwnWeight;
+import io.culver.mailbox.handover.Roster;
 import io.culver.model.AccountId;
 import io.culver.proto.IdCodec;
+import io.culver.proto.VersionCodec;
 import io.culver.proto.client.CallLimits;
+import io.culver.proto.log.LogText;
 import io.culver.proto.mailbox.v1.FollowWeightRequest;
+import io.culver.proto.mailbox.v1.LeaveRequest;
+import io.culver.proto.mailbox.v1.LeaveResponse;
 import io.culver.proto.mailbox.v1.ListMovingRequest;
 import io.culver.proto.mailbox.v1.ListMovingResponse;
 import io.culver.proto.mailbox.v1.NodeWeight;
@@ -16,8 +21,18 @@ import io.culver.proto.routing.Ring;
 import io.culver.proto.routing.Routes;
 import io.culver.proto.routing.Weight;
 import io.culver.proto.server.Unary;
+import io.culver.proto.trust.Caller;
+import io.grpc.Attributes;
 import io.grpc.Context;
+import io.grpc.Contexts;
 import io.grpc.Deadline;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -25,15 +40,38 @@ import java.util.concurrent.TimeUnit;
 
 /** The gRPC service {@code culver.mailbox.v1.Weights}. */
 public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
+    private static final Context.Key<Attributes> CONNECTION =
+            Context.keyWithDefault("culver-connection", Attributes.EMPTY);
+    private static final int NAME_LENGTH = 255;
+
+    private final Roster roster;
     private final OwnWeight weight;
     private final AccountsInUse accounts;
     private final Ring ring;
     private final long started = System.nanoTime();
 
-    public WeightsGrpcService(OwnWeight weight, AccountsInUse accounts, Ring ring) {
+    public WeightsGrpcService(OwnWeight weight, AccountsInUse accounts, Ring ring, Roster roster) {
+        this.roster = roster;
         this.weight = weight;
         this.accounts = accounts;
         this.ring = ring;
+    }
+
+    /** The service, which knows the connection of each call. */
+    public ServerServiceDefinition definition() {
+        return ServerInterceptors.intercept(this, new WithConnection());
+    }
+
+    private static final class WithConnection implements ServerInterceptor {
+        @Override
+        public <Q, R> ServerCall.Listener<Q> interceptCall(
+                ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+            return Contexts.interceptCall(
+                    Context.current().withValue(CONNECTION, call.getAttributes()),
+                    call,
+                    headers,
+                    next);
+        }
     }
 
     /** Needs no flow control: a node sends about 200 small messages in its life. */
@@ -56,10 +94,38 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
     @Override
     public void follow(FollowWeightRequest request, StreamObserver<NodeWeight> responses) {
         var follower = new Follower(responses);
+        Roster.Member member = member(request);
         if (responses instanceof ServerCallStreamObserver<NodeWeight> call) {
-            call.setOnCancelHandler(() -> weight.remove(follower));
+            call.setOnCancelHandler(() -> {
+                weight.remove(follower);
+                roster.remove(member);
+            });
         }
+        roster.add(member);
         weight.add(follower);
+    }
+
+    /** Earlier versions say nothing of themselves, so their connections must. */
+    private static Roster.Member member(FollowWeightRequest request) {
+        Attributes connection = CONNECTION.get();
+        String address =
+                String.valueOf(connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)).replace("/", "");
+        Caller caller = connection.get(Caller.KEY);
+        return new Roster.Member(
+                caller == null ? text(request.getRole(), "") : caller.name().role().toString(),
+                text(request.getName(), address),
+                text(request.getInstance(), address),
+                VersionCodec.decode(request.getVersion()));
+    }
+
+    private static String text(String given, String otherwise) {
+        return given.isEmpty() ? otherwise : LogText.of(given, NAME_LENGTH);
+    }
+
+    @Override
+    public void leave(LeaveRequest request, StreamObserver<LeaveResponse> response) {
+        roster.leave(request.getInstance());
+        Unary.answer(response, LeaveResponse.getDefaultInstance());
     }
 
     @Override

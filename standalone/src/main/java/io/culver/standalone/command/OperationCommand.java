@@ -16,6 +16,8 @@ import io.culver.node.api.StoredFile;
 import io.culver.node.api.TextForms;
 import io.culver.node.api.Warns;
 import io.culver.node.api.WrongUsage;
+import io.culver.node.cluster.CheckCluster;
+import io.culver.node.cluster.Health;
 import io.culver.node.file.DeleteFile;
 import io.culver.node.grpc.OperationsClient;
 import io.culver.node.sieve.CheckScript;
@@ -168,6 +170,19 @@ final class OperationCommand implements Callable<Integer>, Output {
 
     @Override
     public Integer call() {
+        try {
+            return execute();
+        } catch (RuntimeException failure) {
+            if (type.record() != CheckCluster.class) {
+                throw failure;
+            }
+            // The usual exit code would mean that users are served.
+            line("UNKNOWN: %s", ErrorText.of(failure));
+            return Health.Verdict.UNKNOWN.code();
+        }
+    }
+
+    private int execute() {
         boolean lacksPassword =
                 checked().getFirst() instanceof AsksForPassword it && it.lacksPassword();
         if (type.description().makesFile()) {
@@ -425,5 +440,10 @@ final class OperationCommand implements Callable<Integer>, Output {
     @Override
     public void fails() {
         exitCode = CommandLine.ExitCode.SOFTWARE;
+    }
+
+    @Override
+    public void exitWith(int code) {
+        exitCode = code;
     }
 }

@@ -8,4 +8,5 @@ import jakarta.inject.Singleton;
 public record ManagementSettings(
         @Property(name = "culver.management.enabled") boolean enabled,
         @Property(name = "culver.management.address") String address,
-        @Property(name = "culver.management.port") int port) {}
+        @Property(name = "culver.management.port") int port,
+        @Property(name = "culver.management.expected-processes") String expectedProcesses) {}

@@ -253,6 +253,7 @@ public final class CulverServer implements AutoCloseable {
     @Override
     public void close() {
         management.decide(Management.SERVING, () -> false);
+        process.goodbyes().close();
         closers.close();
         management.close();
         settings.close();

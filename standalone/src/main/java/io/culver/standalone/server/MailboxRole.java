@@ -8,12 +8,14 @@ import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.PeerNodes;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.handover.Roster;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
 import io.culver.model.QuotaLimits;
 import io.culver.node.MailboxNode;
 import io.culver.node.NodeSettings;
 import io.culver.node.account.RetentionRange;
+import io.culver.node.api.Sensors;
 import io.culver.node.api.Surroundings;
 import io.culver.node.objects.access.ObjectsConfig;
 import io.culver.node.sieve.RelaySetting;
@@ -69,6 +71,11 @@ final class MailboxRole {
         HandoverSettings times = settings.handover();
         Nodes nodes = services.mailbox();
         var peers = new PeerNodes(nodes, it -> Addresses.isHere(it, address), process.threads());
+        var roster = new Roster(process.introduction().instance(), process.clock());
+        var sensors =
+                new Sensors(
+                        Optional.of(roster),
+                        ExpectedProcesses.in(settings.management().expectedProcesses()));
         var started =
                 new Administration(
                         process,
@@ -80,11 +87,13 @@ final class MailboxRole {
                                                 process.data(),
                                                 own,
                                                 search.nodes(),
-                                                Optional.of(nodes))));
+                                                Optional.of(nodes),
+                                                sensors)));
         MailboxNode node = started.node();
         new SitePort(process).listen(node);
         var membership =
-                new Membership(times, node.core().accountsInUse(), nodes, peers, process.meters());
+                new Membership(
+                        times, node.core().accountsInUse(), nodes, peers, roster, process.meters());
 
         process.warmUp();
         Server server =
@@ -125,11 +134,7 @@ final class MailboxRole {
         MailboxServiceConfig config = config();
         NodeSettings ofTopics = ofTopics();
         Store store = closers.add(Stores.open(settings, tracing.telemetry(), process.meters()));
-        process.management()
-                .decide(
-                        Management.STORE,
-                        new StoreProbe(
-                                it -> store.accounts().directory().find(it), process.threads()));
+
         IdentitySources identities = Identities.of(settings, process.clock(), closers);
         Supplier<MailboxNode> node =
                 () ->
@@ -222,6 +227,7 @@ final class MailboxRole {
                 Addresses.of(
                         "culver.administration", "127.0.0.1", settings.administration().port());
         started.listen(address, files);
+        process.management().decide(Management.STORE, started.node().health()::storeResponds);
         started.node().start();
         administration = Optional.of(started);
     }

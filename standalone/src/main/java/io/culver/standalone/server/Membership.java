@@ -6,6 +6,7 @@ import io.culver.mailbox.grpc.WeightsGrpcService;
 import io.culver.mailbox.handover.AccountsInUse;
 import io.culver.mailbox.handover.Handover;
 import io.culver.mailbox.handover.OwnWeight;
+import io.culver.mailbox.handover.Roster;
 import io.culver.proto.routing.Nodes;
 import io.culver.standalone.config.HandoverSettings;
 import io.grpc.ServerServiceDefinition;
@@ -26,16 +27,17 @@ final class Membership {
             AccountsInUse accounts,
             Nodes nodes,
             PeerNodes peers,
+            Roster roster,
             MeterRegistry meters) {
         this.times = times;
         handover = new Handover(weight, accounts, new PeerWeights(nodes, peers::ownName));
-        service = new WeightsGrpcService(weight, accounts, nodes.ring());
+        service = new WeightsGrpcService(weight, accounts, nodes.ring(), roster);
         Gauge.builder("culver_node_weight", weight, it -> it.current().fraction()).register(meters);
     }
 
     /** These services and that of weights, which needs no grant and must never be refused. */
     List<ServerServiceDefinition> beside(List<ServerServiceDefinition> others) {
-        return Stream.concat(others.stream(), Stream.of(service.bindService())).toList();
+        return Stream.concat(others.stream(), Stream.of(service.definition())).toList();
     }
 
     /** Begins to take accounts. Closing the result hands them over. */

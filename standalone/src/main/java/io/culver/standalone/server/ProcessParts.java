@@ -1,15 +1,19 @@
 package io.culver.standalone.server;
 
+import io.culver.proto.routing.Introduction;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,6 +28,8 @@ final class ProcessParts {
     private final Tracing tracing;
     private final Management management;
     private final Map<String, InetSocketAddress> listening = new LinkedHashMap<>();
+    private final String instance = new UUID(random.nextLong(), random.nextLong()).toString();
+    private final Closers goodbyes = new Closers();
 
     ProcessParts(Settings settings, Clock clock) {
         this.settings = settings;
@@ -49,6 +55,24 @@ final class ProcessParts {
     /** Whatever a role starts is added here, and is stopped in the reverse order. */
     Closers closers() {
         return closers;
+    }
+
+    /** Is closed first, before any role begins to stop. */
+    Closers goodbyes() {
+        return goodbyes;
+    }
+
+    Introduction introduction() {
+        return new Introduction(role().toString(), name(), instance);
+    }
+
+    /** That of the machine or pod. Java's own way to it asks DNS, which may hang. */
+    static String name() {
+        try {
+            return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+        } catch (IOException _) {
+            return System.getenv().getOrDefault("HOSTNAME", "");
+        }
     }
 
     SecureRandom random() {

@@ -23,7 +23,9 @@ final class ServiceNodes {
 
     Nodes mailbox() {
         String target = process.settings().mailbox().target();
-        return connect(ProcessRole.MAILBOX, "culver.mailbox.target", target);
+        Nodes nodes = connect(ProcessRole.MAILBOX, "culver.mailbox.target", target);
+        process.goodbyes().add(() -> process.introduction().leave(nodes));
+        return nodes;
     }
 
     Nodes search() {
@@ -35,6 +37,7 @@ final class ServiceNodes {
         NettyChannelBuilder builder = GrpcServers.networkChannel(target, trust.channel(service));
         Ring ring =
                 service == ProcessRole.MAILBOX ? Nodes.weightedRing(builder) : Nodes.ring(builder);
+        ring.introduce(process.introduction());
         ManagedChannel channel;
         try {
             channel = builder.build();

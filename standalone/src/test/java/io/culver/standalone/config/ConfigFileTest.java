@@ -116,7 +116,7 @@ class ConfigFileTest {
                 round: 7s
               embedded: {cache-mebibytes: 6, upgrade-format: true, scrub-interval: 3d}
               cassandra: {contact-points: "h:7", datacenter: d, keyspace: s, replication-factor: 3, username: u, password-file: p, authority: a, check-hosts: false, certificate: c, key: k, allow-periodic-sync: true, allow-several-datacenters: true, join-small-messages: true}
-              management: {enabled: true, address: m, port: 8}
+              management: {enabled: true, address: m, port: 8, expected-processes: e}
               tracing: {endpoint: "http://c:4317", ratio: 0.5}
             """;
 
@@ -194,7 +194,8 @@ class ConfigFileTest {
             assertEquals(new AdministrationSettings(0), settings.administration());
             assertEquals(new EmbeddedSettings(64, false, Duration.ofDays(7)), settings.embedded());
             assertEquals(CASSANDRA, settings.cassandra());
-            assertEquals(new ManagementSettings(false, "127.0.0.1", 8143), settings.management());
+            assertEquals(
+                    new ManagementSettings(false, "127.0.0.1", 8143, ""), settings.management());
             assertEquals(new TracingSettings("", 0.01), settings.tracing());
         }
     }
@@ -370,7 +371,7 @@ class ConfigFileTest {
                     new CassandraSettings(
                             "h:7", "d", "s", 3, "u", "p", "a", false, "c", "k", true, true, true),
                     settings.cassandra());
-            assertEquals(new ManagementSettings(true, "m", 8), settings.management());
+            assertEquals(new ManagementSettings(true, "m", 8, "e"), settings.management());
             assertEquals(new TracingSettings("http://c:4317", 0.5), settings.tracing());
         }
     }

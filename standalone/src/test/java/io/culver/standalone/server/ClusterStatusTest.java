@@ -2,10 +2,12 @@ package io.culver.standalone.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.Version;
+import io.culver.node.cluster.CheckCluster;
 import io.culver.node.cluster.ClusterState;
 import io.culver.node.cluster.ShowCluster;
 import io.culver.node.grpc.OperationsClient;
@@ -69,6 +71,8 @@ class ClusterStatusTest {
                                 .map(ClusterState.FrontEnd::sessions)
                                 .toList()
                                 .equals(List.of(Optional.of(1L))));
+                Eventually.eventually(
+                        () -> roles(client).equals(List.of("frontend-imap", "mailbox", "mailbox")));
                 assertEquals(
                         Optional.of(Version.OWN), state.get().frontEnds().getFirst().version());
             }
@@ -84,6 +88,10 @@ class ClusterStatusTest {
                     new ClusterState.StoreState(StoreLayout.Kind.MEMORY, true, List.of()),
                     state.get().store());
             assertFalse(state.get().oneProcess());
+            assertEquals(List.of("mailbox"), roles(client));
+            assertTrue(
+                    state.get().health().orElseThrow().faults().stream()
+                            .anyMatch(it -> it.part().equals("search")));
         }
     }
 
@@ -114,5 +122,9 @@ class ClusterStatusTest {
                 100,
                 isAsked,
                 Optional.of(Version.OWN));
+    }
+
+    private static List<String> roles(OperationsClient client) {
+        return client.run(new CheckCluster()).processes().stream().map(it -> it.role()).toList();
     }
 }

@@ -12,6 +12,7 @@ import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.PeerNodes;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.handover.Roster;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -241,7 +242,14 @@ class MembershipTest {
                                 TracerProvider.noop().get("test")));
         parts.add(service);
         var times = new HandoverSettings(joinTime, LONG);
-        var membership = new Membership(times, service.accountsInUse(), nodes, peers, meters);
+        var membership =
+                new Membership(
+                        times,
+                        service.accountsInUse(),
+                        nodes,
+                        peers,
+                        new Roster("", Clock.systemUTC()),
+                        meters);
         InetSocketAddress address = Addresses.parse("node", name);
         var services = hasWeights ? membership.beside(service.services()) : service.services();
         Server server = GrpcServers.network(address, services, service.threads());

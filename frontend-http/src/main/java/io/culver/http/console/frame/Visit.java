@@ -18,6 +18,7 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.OperationType;
 import io.culver.node.api.Right;
+import io.culver.node.cluster.ShowOutage;
 import io.culver.node.domain.ShowLook;
 import io.culver.node.grpc.OperationsClient;
 import io.culver.node.login.ShowSecondFactor;
@@ -25,6 +26,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +87,14 @@ public final class Visit {
 
     /** The same with the texts of another path. */
     public Failure explain(MailError error, String said, String path) {
+        Optional<Instant> outage =
+                error == MailError.UNAVAILABLE ? storeAwaySince() : Optional.empty();
+        if (outage.isPresent()) {
+            return Failure.of(503, "cluster.verdict.down")
+                    .withDetail(
+                            "store: does not respond since "
+                                    + outage.get().truncatedTo(ChronoUnit.SECONDS));
+        }
         Optional<LoginName> account = otherAccount().or(this::ownAccount);
         if (error == MailError.UNAVAILABLE && account.isPresent()) {
             try {
@@ -97,6 +107,14 @@ public final class Visit {
             }
         }
         return Failure.of(error, said, path, words.language());
+    }
+
+    private Optional<Instant> storeAwaySince() {
+        try {
+            return runWithoutToken(new ShowOutage()).since();
+        } catch (MailException | StatusRuntimeException _) {
+            return Optional.empty();
+        }
     }
 
     /** The next page shows it, and has its status. */

@@ -45,6 +45,10 @@ final class ClusterPage {
     }
 
     static boolean isWell(ClusterState cluster) {
+        if (cluster.health().isPresent()) {
+            return cluster.health().get().faults().isEmpty();
+        }
+        // A node of an earlier version has answered.
         return cluster.frontEnds().stream().allMatch(ClusterState.FrontEnd::responds)
                 && cluster.mailboxNodes().stream()
                         .noneMatch(it -> it.state() == ClusterState.Readiness.DOWN)

@@ -9,6 +9,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.cluster.ClusterState;
 import io.culver.node.cluster.ClusterState.Readiness;
+import io.culver.node.cluster.Health;
 import io.culver.node.grpc.OperationsClient;
 import io.culver.node.site.SiteStatus;
 import io.culver.node.site.link.SiteRole;
@@ -40,6 +41,18 @@ class ClusterPageTest {
                     Optional.empty(),
                     List.of(),
                     false);
+
+    private static final Health DEGRADED =
+            new Health(
+                    Health.Verdict.DEGRADED,
+                    List.of(
+                            new Health.Shortfall(
+                                    "search",
+                                    1,
+                                    2,
+                                    Optional.of(Instant.EPOCH),
+                                    List.of("search-1"))),
+                    List.of(new Health.RunningProcess("lmtp", "lmtp-x", Optional.empty())));
 
     private static String textOf(ClusterState cluster) {
         var client = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
@@ -102,10 +115,14 @@ class ClusterPageTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                Optional.empty()));
+                                Optional.empty(),
+                                Optional.of(DEGRADED)));
         for (String part :
                 List.of(
-                        "A part does not respond",
+                        "DEGRADED: users are served",
+                        "search : 1 of 2",
+                        "Lost: search-1",
+                        "lmtp-x connected lmtp",
                         "f1 ready 1,200 sessions",
                         "m1 ready",
                         "m2 joining weight 40 of 100",

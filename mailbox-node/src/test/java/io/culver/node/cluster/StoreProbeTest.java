@@ -1,4 +1,4 @@
-package io.culver.standalone.server;
+package io.culver.node.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

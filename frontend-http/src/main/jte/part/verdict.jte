@@ -1,0 +1,17 @@
+@import io.culver.http.console.frame.Visit
+@import io.culver.node.cluster.Health
+@param Visit v
+@param Health health
+
+!{var t = v.words();}
+!{var verdict = health.verdict();}
+<div class="alert ${verdict == Health.Verdict.OK ? "alert-success" : verdict == Health.Verdict.DOWN ? "alert-danger" : "alert-warning"}">
+    <div class="fw-semibold">${t.text("cluster.verdict", verdict)}</div>
+    @for(var it : health.faults())
+        <div>
+            ${t.say("cluster.shortfall", it.part(), it.present(), it.expected())}
+            @if(it.since().isPresent())${t.say("cluster.since", it.since().get())}@endif
+            @if(!it.lost().isEmpty())${t.say("cluster.lost", it.lost())}@endif
+        </div>
+    @endfor
+</div>

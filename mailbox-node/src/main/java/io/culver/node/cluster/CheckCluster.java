@@ -1,0 +1,53 @@
+package io.culver.node.cluster;
+
+import io.culver.model.Version;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Needs no answer of the store. */
+@Description(
+        name = "cluster check",
+        right = Right.SYSTEM,
+        reads = true,
+        text = {
+            "Says whether users are served, what is missing, and since when.",
+            "The exit code is 0 for OK, 1 for DEGRADED, 2 for DOWN, and 3 for UNKNOWN."
+        })
+public record CheckCluster() implements Operation<ClusterTopic, Health> {
+    @Override
+    public Audit audit() {
+        return Audit.of("check-cluster");
+    }
+
+    @Override
+    public Health run(Call<ClusterTopic> on) {
+        return on.topic().health().now();
+    }
+
+    @Override
+    public void print(Health health, Output out) {
+        out.line("%s", health.verdict().line());
+        health.faults().forEach(it -> out.line("%s", it.line()));
+        Map<String, Long> groups =
+                health.processes().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        it ->
+                                                it.role()
+                                                        + " "
+                                                        + it.version()
+                                                                .map(Version::number)
+                                                                .orElse("before 0.6"),
+                                        TreeMap::new,
+                                        Collectors.counting()));
+        groups.forEach((group, count) -> out.line("running: %d %s", count, group));
+        out.exitWith(health.verdict().code());
+    }
+}
