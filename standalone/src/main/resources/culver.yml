@@ -342,6 +342,8 @@ culver:
     # How long a node that stops may take to hand its accounts over to the other nodes. From `0s`, which stops
     # at once, to `1h`. See docs/operating/running.md#stopping.
     handover-time: 20s
+    # Before that, how long it may serve on while no other node is ready, or one is joining. From `0s` to `1h`.
+    successor-time: 0s
     # How long the history of an account is kept, such as `14d` or `12h`, unless the account has a retention of
     # its own. Within this time, you can restore deleted messages and accounts, and any mailbox as it was at any
     # moment. See docs/operating/backup.md#deleted-mail.

@@ -114,6 +114,34 @@ public final class Handover {
     }
 
     /**
+     * Goes on serving until another node can take over: one that has joined, and that all callers
+     * have had time to find. A drain of Kubernetes stops the next pod as soon as a replacement is
+     * ready.
+     */
+    public void awaitSuccessor(Duration most) {
+        if (most.isZero() || weight.beginLeaving().percent() == 0) {
+            return;
+        }
+        log.atInfo().addKeyValue("most", most).log("Serving on until other nodes have joined");
+        long end = after(most);
+        long found = after(DISCOVERY);
+        Set<String> known = Set.of();
+        while (end - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
+            Map<String, Weight> others = others();
+            if (!known.containsAll(others.keySet())) {
+                known = others.keySet();
+                found = after(DISCOVERY);
+            }
+            if (System.nanoTime() - found >= 0
+                    && hasSuccessor()
+                    && others.values().stream().noneMatch(Weight::isJoining)) {
+                return;
+            }
+            pauseUntil(after(SHORTEST_STEP));
+        }
+    }
+
+    /**
      * Gives all accounts to other nodes within this time. Returns at once if no other node stays.
      */
     public void leave(Duration time) {

@@ -8,7 +8,8 @@ import java.time.Duration;
 @Singleton
 public record HandoverSettings(
         @Property(name = "culver.mailbox.join-time") Duration joinTime,
-        @Property(name = "culver.mailbox.handover-time") Duration handoverTime) {
+        @Property(name = "culver.mailbox.handover-time") Duration handoverTime,
+        @Property(name = "culver.mailbox.successor-time") Duration successorTime) {
     private static final Duration LONGEST = Duration.ofHours(1);
 
     /**
@@ -19,6 +20,7 @@ public record HandoverSettings(
     public HandoverSettings checked() {
         check("culver.mailbox.join-time", joinTime);
         check("culver.mailbox.handover-time", handoverTime);
+        check("culver.mailbox.successor-time", successorTime);
         return this;
     }
 

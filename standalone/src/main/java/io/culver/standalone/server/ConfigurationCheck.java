@@ -35,6 +35,7 @@ public final class ConfigurationCheck {
         Map<String, Object> harmless = new HashMap<>(values);
         try (Settings settings = Settings.of(values)) {
             settings.readAll();
+            var _ = settings.handover();
             checkData(Path.of(settings.server().data()));
             checkCertificates(settings);
             checkNeighbours(settings);
@@ -84,6 +85,7 @@ public final class ConfigurationCheck {
             harmless.put("culver.data", data.toString());
             harmless.put("culver.store", "memory");
             harmless.keySet().removeIf(it -> it.startsWith("culver.objects."));
+            harmless.put("culver.mailbox.successor-time", "0s");
             harmless.put("culver.warm-up", false);
             harmless.put("culver.lmtp.socket", "");
             CulverServer.start(Settings.of(harmless)).close();

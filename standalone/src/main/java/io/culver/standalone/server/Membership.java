@@ -44,6 +44,7 @@ final class Membership {
     AutoCloseable join() {
         Thread joining = Thread.ofVirtual().start(() -> handover.join(times.joinTime()));
         return () -> {
+            handover.awaitSuccessor(times.successorTime());
             handover.leave(times.handoverTime());
             joining.interrupt();
         };

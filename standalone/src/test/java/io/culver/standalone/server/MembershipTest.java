@@ -72,6 +72,9 @@ class MembershipTest {
     private final Set<Integer> percents = ConcurrentHashMap.newKeySet();
     private Nodes caller;
 
+    /** That of the first node. */
+    private Duration successorTime = Duration.ZERO;
+
     private record Node(
             String name, MeterRegistry meters, Ring ring, Server server, Closers parts) {
         long loads() {
@@ -196,8 +199,25 @@ class MembershipTest {
     }
 
     @Test
+    void aNodeThatStopsAloneServesUntilItHasASuccessor() throws InterruptedException {
+        successorTime = LONG;
+        Node first = start(0, true, LONG);
+        awaitFull(1, caller.ring(), first.ring);
+        Thread stopping = Thread.startVirtualThread(first.parts::close);
+        await(() -> caller.ring().routes().weights().values().stream().anyMatch(Weight::isLeaving));
+        useAll();
+
+        Node second = start(1, true, Duration.ZERO);
+        await(() -> first.ring.ready().size() == 2);
+        stopping.join();
+
+        awaitFull(1, caller.ring());
+        assertTrue(second.loads() > 0, "loaded before any call");
+    }
+
+    @Test
     void refusesANegativeTime() {
-        var times = new HandoverSettings(Duration.ofSeconds(-1), LONG);
+        var times = new HandoverSettings(Duration.ofSeconds(-1), LONG, LONG);
         String text = assertThrows(ConfigurationException.class, times::checked).getMessage();
         assertEquals("culver.mailbox.join-time is PT-1S: give 0s to 1h", text);
     }
@@ -241,7 +261,8 @@ class MembershipTest {
                                 meters,
                                 TracerProvider.noop().get("test")));
         parts.add(service);
-        var times = new HandoverSettings(joinTime, LONG);
+        var times =
+                new HandoverSettings(joinTime, LONG, index == 0 ? successorTime : Duration.ZERO);
         var membership =
                 new Membership(
                         times,
