@@ -1,6 +1,8 @@
 package io.culver.imap.session;
 
+import io.culver.imap.protocol.Code;
 import io.culver.imap.protocol.Reply;
+import io.culver.imap.protocol.ResponseCode;
 import io.culver.imap.protocol.Signature;
 import io.culver.proto.log.LogFacts;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -10,6 +12,8 @@ import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Scope;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -17,6 +21,9 @@ import java.util.function.Supplier;
  * for its client or for a delay has several steps, of which only the last one has its result.
  */
 public final class CommandTimer {
+
+    /** They have their own metric, and also answer UNAVAILABLE to those who guess passwords. */
+    private static final Set<String> LOGINS = Set.of("LOGIN", "AUTHENTICATE", "PASS", "AUTH");
 
     private final MeterRegistry meters;
     private final Tracer tracer;
@@ -56,6 +63,9 @@ public final class CommandTimer {
             Reply reply = run.get();
             String result = result(reply);
             span.setAttribute("result", result);
+            if (isFault(reply) && !LOGINS.contains(signature.name())) {
+                meters.counter("imap_unavailable_total").increment();
+            }
             sample.stop(
                     meters.timer(
                             metric,
@@ -76,5 +86,15 @@ public final class CommandTimer {
             case Reply.Delayed _ -> "postponed";
             case Reply.Disconnect _ -> "bye";
         };
+    }
+
+    private static boolean isFault(Reply reply) {
+        Optional<ResponseCode> code =
+                switch (reply) {
+                    case Reply.Finished(var status, _) -> status.code();
+                    case Reply.Disconnect(var bye) -> bye.code();
+                    case Reply.Continued _, Reply.Delayed _ -> Optional.empty();
+                };
+        return code.filter(it -> it == Code.UNAVAILABLE || it == Code.SERVERBUG).isPresent();
     }
 }

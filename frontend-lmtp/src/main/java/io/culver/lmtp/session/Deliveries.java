@@ -16,6 +16,7 @@ import io.culver.model.sieve.MailLines;
 import io.culver.proto.log.LogFacts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -65,7 +66,11 @@ public final class Deliveries implements AutoCloseable {
                     }
                 };
         try {
-            return System.nanoTime() - latest > 0 ? Reply.UNAVAILABLE : deliver(mail, leaveSlot);
+            if (System.nanoTime() - latest > 0) {
+                countRefused(Reply.UNAVAILABLE);
+                return Reply.UNAVAILABLE;
+            }
+            return deliver(mail, leaveSlot);
         } finally {
             leaveSlot.run();
         }
@@ -87,9 +92,31 @@ public final class Deliveries implements AutoCloseable {
                     .log("Message not delivered because of a fault; the MTA sends it again");
             reply = Reply.UNAVAILABLE;
         }
-        String result = reply.isOk() ? "ok" : reply.isPermanent() ? "rejected" : "deferred";
-        time.stop(meters.timer("lmtp_delivery_seconds", "result", result));
+        time.stop(count(reply));
         return reply;
+    }
+
+    /** Counts a recipient who is put off before the delivery begins. */
+    void countRefused(Reply reply) {
+        if (isFault(reply)) {
+            count(reply).record(Duration.ZERO);
+        }
+    }
+
+    private Timer count(Reply reply) {
+        if (isFault(reply)) {
+            meters.counter("lmtp_unavailable_total").increment();
+            log.atWarn()
+                    .addKeyValue("reply", reply.text())
+                    .log("Mail is deferred; the MTA sends it again");
+        }
+        String result = reply.isOk() ? "ok" : reply.isPermanent() ? "rejected" : "deferred";
+        return meters.timer("lmtp_delivery_seconds", "result", result);
+    }
+
+    /** Of the mail system or the network, unlike a full mailbox. RFC 3463 §3.4, §3.5 */
+    private static boolean isFault(Reply reply) {
+        return reply.status().startsWith("4.3.") || reply.status().startsWith("4.4.");
     }
 
     private Reply storeOrFilter(Arrival mail, Runnable leaveSlot) {

@@ -101,7 +101,7 @@ public final class LmtpSession {
             if (refused.reply().code() == Reply.CLOSING) {
                 throw SessionEndedException.with(refused.reply());
             }
-            reply(refused.reply());
+            refuse(refused.reply());
             if (refused.reply().equals(CommandParser.UNKNOWN)
                     && ++unknownCommands == LmtpLimits.UNKNOWN_COMMANDS) {
                 throw SessionEndedException.with(new Reply(Reply.CLOSING, "4.7.0", "This is LMTP"));
@@ -128,6 +128,11 @@ public final class LmtpSession {
 
     private Reply greeting() {
         return new Reply(220, "", context.server() + " LMTP");
+    }
+
+    private void refuse(Reply reply) {
+        context.deliveries().countRefused(reply);
+        reply(reply);
     }
 
     private void reply(Reply reply) {
@@ -391,7 +396,7 @@ public final class LmtpSession {
                 inOrder.forEach(this::send);
             }
         } catch (RefusedException refused) {
-            ended.recipients().forEach(_ -> reply(refused.reply()));
+            ended.recipients().forEach(_ -> refuse(refused.reply()));
         } finally {
             // Deliveries read the message even if the client has gone.
             replies.values().forEach(LmtpSession::await);
