@@ -73,6 +73,7 @@ public final class CulverServer implements AutoCloseable {
         createDataDirectory();
         ServiceUser.check(process.data());
         EarlierFiles.close(process.data());
+        ZeroCounters.register(process.role(), process.meters());
         management.start().ifPresent(it -> process.listens("management", it));
         switch (process.role()) {
             case ALL -> startAll();
