@@ -3,11 +3,11 @@
 FROM debian:bookworm-slim AS files
 ADD deploy/target/culver-*-linux-x64.tar.gz /image/opt/
 
-# Of Debian, only the libraries that Culver needs, and a shell: no Perl and no package manager. Each package brings
+# Of Debian, only the libraries that Culver needs, a shell, and tar for "kubectl cp". Each package brings
 # its copyright file; gcc-12-base has those of libgcc-s1 and libstdc++6.
 RUN cd /image && mv opt/culver-* opt/culver && mkdir -p usr/bin usr/lib usr/lib64 usr/sbin var/lib/dpkg/status.d && \
     for package in base-files bash coreutils dash gcc-12-base grep libacl1 libattr1 libc-bin libc6 libgcc-s1 libgmp10 \
-        libpcre2-8-0 libselinux1 libstdc++6 libtinfo6 zlib1g; do \
+        libpcre2-8-0 libselinux1 libstdc++6 libtinfo6 tar zlib1g; do \
         dpkg -s $package > var/lib/dpkg/status.d/$package && dpkg -L $package || exit 1; \
     done | sort -u | while read -r file; do [ ! -e "$file" ] || echo ".$file"; done | \
     tar -C / -c --no-recursion -T - ./etc/passwd ./etc/group ./etc/nsswitch.conf | tar -x && \

@@ -5,8 +5,10 @@ import io.culver.standalone.command.CommandGroups;
 import io.culver.standalone.command.CommandTree;
 import io.culver.standalone.command.ErrorText;
 import io.culver.standalone.command.MistypedCommands;
+import io.culver.standalone.command.StandardStreams;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.server.DnsCaching;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -82,6 +84,7 @@ public final class Culver {
         var culver = new CommandLine(new Culver());
         CommandTree.addTo(culver, arguments);
         CommandGroups.describe(culver);
+        culver.registerConverter(Path.class, StandardStreams::withoutDash);
         return culver;
     }
 

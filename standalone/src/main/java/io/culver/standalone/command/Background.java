@@ -6,7 +6,6 @@ import io.culver.node.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,7 +34,7 @@ final class Background {
             Path file, Function<StoredFile, Operation<?, ?>> operation, CommandSpec command)
             throws IOException {
         try (AdministrationClient connection = RunningService.connect(command);
-                InputStream octets = Files.newInputStream(file)) {
+                InputStream octets = StandardStreams.open(file)) {
             var client = connection.operations();
             return start(
                     client,

@@ -22,6 +22,7 @@ final class ClusterOption {
     @Option(
             names = "--config",
             paramLabel = "FILE",
+            converter = StandardStreams.Input.class,
             description = "The configuration file of a mailbox node, which names Cassandra.")
     private @Nullable Path file;
 

@@ -9,7 +9,6 @@ import io.culver.node.grpc.OperationsClient;
 import io.culver.node.task.AwaitTask;
 import io.culver.node.task.Task;
 import io.culver.node.task.TaskState;
-import io.culver.transfer.grpc.PackedAccount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,8 +33,9 @@ record FileOfTask(OperationsClient client, CommandSpec spec, Output out) {
         return OptionSpec.builder(OPTION)
                 .paramLabel("FILE")
                 .type(Path.class)
+                .converters(new StandardStreams.FileOrDash())
                 .description(
-                        "The new file to write (default: one in the current directory, named by the time).")
+                        "The new file to write (default: one in the current directory, named by the time); - is standard output.")
                 .build();
     }
 
@@ -54,6 +54,9 @@ record FileOfTask(OperationsClient client, CommandSpec spec, Output out) {
             }
             return;
         }
+        if (given(command).filter(StandardStreams::isOutput).isPresent()) {
+            return;
+        }
         path.ifPresent(FileOfTask::requireNew);
         Path directory = path.map(Path::getParent).orElse(Path.of("").toAbsolutePath());
         if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
@@ -63,7 +66,7 @@ record FileOfTask(OperationsClient client, CommandSpec spec, Output out) {
     }
 
     private static void requireNew(Path path) {
-        if (Files.exists(path)) {
+        if (!StandardStreams.isOutput(path) && Files.exists(path)) {
             throw new IllegalArgumentException(path + " exists: name a new file with " + OPTION);
         }
     }
@@ -91,7 +94,10 @@ record FileOfTask(OperationsClient client, CommandSpec spec, Output out) {
         }
         operation.print(task.resultAs(OperationType.resultOf(operation)).orElseThrow(), out);
         out.line("written to %s", path);
-        var _ = client.run(new DeleteFile(file.value()));
+        // What a pipe has taken may still be lost at its other end.
+        if (!StandardStreams.isOutput(path)) {
+            var _ = client.run(new DeleteFile(file.value()));
+        }
     }
 
     private Task await(long number) {
@@ -105,10 +111,10 @@ record FileOfTask(OperationsClient client, CommandSpec spec, Output out) {
     }
 
     /** The file gets its name only when it is whole. */
-    private static void write(OperationsClient.Download download, Path path) throws IOException {
+    private void write(OperationsClient.Download download, Path path) throws IOException {
         try {
             requireNew(path);
-            PackedAccount.writeFile(path, download::writeTo);
+            StandardStreams.write(path, spec, download::writeTo);
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         } finally {

@@ -78,7 +78,8 @@ public final class ImportCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "PATH",
-            description = "Files and directories to import.")
+            converter = StandardStreams.FileOrDash.class,
+            description = "Files and directories to import; - is standard input.")
     private List<Path> paths = List.of();
 
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -129,7 +130,7 @@ public final class ImportCommand implements Callable<Integer> {
         for (Path path : paths) {
             MailSource source =
                     MailSource.of(
-                            path,
+                            StandardStreams.onDisk(path),
                             !root.isInbox(),
                             Optional.ofNullable(nameCharset),
                             Clock.systemUTC());

@@ -21,15 +21,14 @@ import io.culver.node.cluster.Health;
 import io.culver.node.file.DeleteFile;
 import io.culver.node.grpc.OperationsClient;
 import io.culver.node.sieve.CheckScript;
+import io.culver.node.site.RescueSite;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ScriptFiles;
-import io.culver.transfer.grpc.PackedAccount;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -188,6 +187,9 @@ final class OperationCommand implements Callable<Integer>, Output {
         if (type.description().makesFile()) {
             FileOfTask.check(spec);
         }
+        if (checked().getFirst() instanceof RescueSite rescue) {
+            rescue.commands().ifPresent(it -> StandardStreams.reserve(Path.of(it), spec));
+        }
         if (type.record() == CheckScript.class) { // reading the file has checked it
             return exitCode;
         }
@@ -223,7 +225,7 @@ final class OperationCommand implements Callable<Integer>, Output {
     }
 
     private static StoredFile upload(OperationsClient client, Path path, List<StoredFile> sent) {
-        try (InputStream octets = Files.newInputStream(path)) {
+        try (InputStream octets = StandardStreams.open(path)) {
             sent.add(client.upload(String.valueOf(path.getFileName()), octets));
             return sent.getLast();
         } catch (IOException e) {
@@ -305,7 +307,11 @@ final class OperationCommand implements Callable<Integer>, Output {
 
     private static ScriptText script(Path file) {
         try {
-            return new ScriptText(ScriptFiles.valid(file));
+            return new ScriptText(
+                    ScriptFiles.valid(
+                            file.equals(StandardStreams.DASH)
+                                    ? StandardStreams.onDisk(file)
+                                    : file));
         } catch (IOException e) {
             throw new IllegalArgumentException(ErrorText.of(e), e);
         }
@@ -357,7 +363,8 @@ final class OperationCommand implements Callable<Integer>, Output {
     public void save(StoredFile file, String path) {
         try (AdministrationClient connection = RunningService.connect(spec)) {
             var client = connection.operations();
-            PackedAccount.writeFile(Path.of(path), to -> client.download(file.value()).writeTo(to));
+            StandardStreams.write(
+                    Path.of(path), spec, to -> client.download(file.value()).writeTo(to));
             line("written to %s", path);
             var _ = connection.run(new DeleteFile(file.value()));
         } catch (IOException _) {

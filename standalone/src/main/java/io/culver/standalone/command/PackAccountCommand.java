@@ -7,9 +7,9 @@ import io.culver.standalone.backup.AccountFromBackup;
 import io.culver.standalone.backup.CassandraProgram;
 import io.culver.storage.bucket.Bucket;
 import io.culver.transfer.grpc.AccountMoves;
-import io.culver.transfer.grpc.PackedAccount;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -39,7 +39,8 @@ final class PackAccountCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "FILE",
-            description = "The file to write.")
+            converter = StandardStreams.FileOrDash.class,
+            description = "The file to write; - is standard output.")
     private @Nullable Path file;
 
     @Option(
@@ -103,8 +104,9 @@ final class PackAccountCommand implements Callable<Integer> {
             return packFrom(backup, file, progress);
         }
         try (AdministrationClient client = RunningService.connect(spec)) {
-            PackedAccount.writeFile(
+            StandardStreams.write(
                     file,
+                    spec,
                     out ->
                             new AccountMoves(client)
                                     .pack(account.login(), TimeArguments.parse(at), out, progress));
@@ -124,9 +126,13 @@ final class PackAccountCommand implements Callable<Integer> {
                         new BackupProgress(spec.commandLine().getErr()));
         source.requireCluster(cluster.find(), Optional.ofNullable(origin));
         Optional<ObjectsConfig> objects = cluster.objects();
+        Path pack = StandardStreams.isOutput(file) ? StandardStreams.temporary("pack") : file;
         long damaged;
         try {
-            damaged = source.pack(account.login(), file, count, objects);
+            damaged = source.pack(account.login(), pack, count, objects);
+            if (StandardStreams.isOutput(file)) {
+                StandardStreams.write(file, spec, it -> Files.copy(pack, it));
+            }
         } finally {
             objects.ifPresent(it -> it.buckets().forEach(Bucket::close));
         }

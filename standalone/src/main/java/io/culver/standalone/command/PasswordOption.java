@@ -14,7 +14,6 @@ import picocli.CommandLine.Option;
 
 /** Reads a password from an option, a file or the terminal. */
 final class PasswordOption {
-    private static final Path STANDARD_INPUT = Path.of("-");
 
     // Picocli passes null for an option that is not given.
     @Option(
@@ -27,6 +26,7 @@ final class PasswordOption {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
+            converter = StandardStreams.FileOrDash.class,
             description = "A file whose first line is the password; - is standard input.")
     private @Nullable Path file;
 
@@ -62,8 +62,8 @@ final class PasswordOption {
         }
         if (file != null) {
             byte[] octets =
-                    file.equals(STANDARD_INPUT)
-                            ? System.in.readAllBytes()
+                    file.equals(StandardStreams.DASH)
+                            ? StandardStreams.open(file).readAllBytes()
                             : Files.readAllBytes(file);
             String text = TextFile.decode(octets, file);
             return Optional.of(Secret.of(text.lines().findFirst().orElse("")));

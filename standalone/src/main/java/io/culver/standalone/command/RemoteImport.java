@@ -51,6 +51,7 @@ final class RemoteImport {
     @Option(
             names = "--accounts",
             paramLabel = "FILE",
+            converter = StandardStreams.Input.class,
             description =
                     "Imports many users. Each line of this CSV file has a user of that server,"
                             + " their password, and the account here. An empty password stands"
@@ -109,6 +110,7 @@ final class RemoteImport {
     @Option(
             names = "--authority",
             paramLabel = "FILE",
+            converter = StandardStreams.Input.class,
             description =
                     "Certificates to trust, in PEM: the server's own, or those that signed it.")
     private @Nullable Path authority;

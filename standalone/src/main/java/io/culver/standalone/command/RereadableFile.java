@@ -10,10 +10,10 @@ import java.nio.file.Path;
 /** A file that can be read more than once. What comes from a pipe is copied first. */
 record RereadableFile(Path path, boolean isCopy) implements AccountMoves.Opener, AutoCloseable {
     static RereadableFile of(Path file) throws IOException {
-        if (Files.isRegularFile(file)) {
+        if (!file.equals(StandardStreams.DASH) && Files.isRegularFile(file)) {
             return new RereadableFile(file, false);
         }
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = StandardStreams.open(file)) {
             var copy = new RereadableFile(Files.createTempFile("culver-", ".pack"), true);
             try (OutputStream out =
                     Files.newOutputStream(copy.path)) { // only its owner can read it

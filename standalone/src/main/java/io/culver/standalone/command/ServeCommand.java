@@ -44,18 +44,21 @@ public final class ServeCommand implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "FILE",
+            converter = StandardStreams.Input.class,
             description = "A configuration file in YAML; culver.yml in the source has all keys.")
     private @Nullable Path config;
 
     @Option(
             names = "--certificate",
             paramLabel = "FILE",
+            converter = StandardStreams.Input.class,
             description = "The certificate chain for TLS, in PEM.")
     private @Nullable Path certificate;
 
     @Option(
             names = "--key",
             paramLabel = "FILE",
+            converter = StandardStreams.Input.class,
             description = "The certificate's private key, in PEM.")
     private @Nullable Path key;
 

@@ -6,7 +6,6 @@ import io.culver.node.task.ShowTask;
 import io.culver.node.task.Task;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ConfigurationException;
-import io.culver.transfer.grpc.PackedAccount;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -29,7 +28,11 @@ final class TaskCommand {
             description = "Writes the file that a task has made, such as an export.")
     int download(
             @Parameters(paramLabel = "NUMBER", description = "The task's number.") long number,
-            @Parameters(paramLabel = "FILE", description = "The file to write.") Path path)
+            @Parameters(
+                            paramLabel = "FILE",
+                            converter = StandardStreams.FileOrDash.class,
+                            description = "The file to write; - is standard output.")
+                    Path path)
             throws IOException {
         try (AdministrationClient connection = service.connect()) {
             var client = new OperationsClient(connection.channel());
@@ -41,7 +44,7 @@ final class TaskCommand {
                                             "task "
                                                     + number
                                                     + " has no file: it makes none, or is not done"));
-            PackedAccount.writeFile(path, out -> client.download(file.value()).writeTo(out));
+            StandardStreams.write(path, spec, out -> client.download(file.value()).writeTo(out));
             TerminalText.println(spec.commandLine().getOut(), "written to " + path);
             if (task.isIncomplete()) {
                 TerminalText.println(

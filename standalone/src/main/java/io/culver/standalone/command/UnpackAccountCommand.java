@@ -25,7 +25,10 @@ final class UnpackAccountCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "FILE", description = "The file to read.")
+    @Parameters(
+            paramLabel = "FILE",
+            converter = StandardStreams.FileOrDash.class,
+            description = "The file to read; - is standard input.")
     private Path file = Path.of("");
 
     @Mixin private ArrivalOptions arrival = new ArrivalOptions();
