@@ -76,13 +76,7 @@ final class StartFailure {
     private String reason() {
         return first(AuthenticationException.class)
                 .map(refusal -> "refuses the login: " + refusal.getMessage())
-                .or(() ->
-                        first(SSLException.class)
-                                .map(tls ->
-                                        "cannot be reached by TLS: "
-                                                + causes(tls)
-                                                        .reduce(tls, (_, cause) -> cause)
-                                                        .getMessage()))
+                .or(() -> first(SSLException.class).map(StartFailure::ofTls))
                 .or(() ->
                         first(ClosedConnectionException.class)
                                 .map(_ -> "closes connections: does it require TLS?"))
@@ -92,6 +86,17 @@ final class StartFailure {
                                         "is unknown: no such host: " + unknown.getMessage()))
                 .orElse(
                         "does not answer: check that it runs and that this is where it listens for CQL");
+    }
+
+    private static String ofTls(SSLException failure) {
+        String cause = String.valueOf(causes(failure).toList().getLast().getMessage());
+        boolean isOfName =
+                cause.startsWith("No subject alternative") || cause.startsWith("No name matching");
+        return "cannot be reached by TLS: "
+                + cause
+                + (isOfName
+                        ? "; if all nodes share a certificate, see culver.cassandra.check-hosts"
+                        : "");
     }
 
     private <T extends Throwable> Optional<T> first(Class<T> type) {
