@@ -1,0 +1,5 @@
+/** The programs that hooks of the Helm chart run. */
+@NullMarked
+package io.culver.standalone.kubernetes;
+
+import org.jspecify.annotations.NullMarked;
