@@ -1052,6 +1052,18 @@
         <module>deploy</module>
       </modules>
     </profile>
+    <profile>
+      <id>packages-arm64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <modules>
+        <module>deploy</module>
+      </modules>
+    </profile>
     <!-- Each module has what only its tests need in a profile like this one. Without tests, none of it is downloaded or waited for. -->
     <profile>
       <id>tests</id>

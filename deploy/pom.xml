@@ -9,11 +9,18 @@
   </parent>
 
   <artifactId>culver-deploy</artifactId>
-  <description>The packages for Linux on x86-64, which need no Java.</description>
+  <description>The packages for Linux on x86-64 or arm64, which need no Java.</description>
 
   <properties>
     <!-- What jdeps lists, and what is only found at run time: charsets of mail, DNS, diagnostic commands, agents. -->
     <culver.modules>java.base,java.desktop,java.instrument,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml.crypto,jdk.charsets,jdk.jcmd,jdk.jfr,jdk.management,jdk.management.agent,jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs</culver.modules>
+    <culver.jlink>${java.home}/bin/jlink</culver.jlink>
+    <!-- Each maker has its own name for a processor. -->
+    <culver.arch>x64</culver.arch>
+    <culver.arch.debian>amd64</culver.arch.debian>
+    <culver.arch.netty>x86_64</culver.arch.netty>
+    <culver.natives>librocksdbjni-linux64.so linux64/libsodium.so linux/amd64/*.so</culver.natives>
+    <culver.tcnative>${project.basedir}/../standalone/target/lib/netty-tcnative-boringssl-static-${netty-tcnative.version}-linux-${culver.arch.netty}.jar</culver.tcnative>
   </properties>
 
   <dependencies>
@@ -78,7 +85,7 @@
                   <fileset dir="${project.basedir}/debian/control"/>
                 </copy>
                 <replace file="${project.build.directory}/control/control" token="[[commit]]" value="${commit}"/>
-                <exec executable="${java.home}/bin/jlink" failonerror="true">
+                <exec executable="${culver.jlink}" failonerror="true">
                   <arg value="--output=${project.build.directory}/runtime"/>
                   <arg value="--add-modules=${culver.modules}"/>
                   <arg value="--no-header-files"/>
@@ -93,15 +100,15 @@
                 <zip destfile="${project.build.directory}/app/lib/zstd-jni-${zstd.version}.jar">
                   <zipfileset includes="com/** META-INF/**" src="${com.github.luben:zstd-jni:jar}"/>
                 </zip>
-                <zip destfile="${project.build.directory}/app/lib/netty-tcnative-boringssl-static-${netty-tcnative.version}-linux-x86_64.jar">
-                  <zipfileset excludes="META-INF/native/**" src="${io.netty:netty-tcnative-boringssl-static:jar:linux-x86_64}"/>
+                <zip destfile="${project.build.directory}/app/lib/netty-tcnative-boringssl-static-${netty-tcnative.version}-linux-${culver.arch.netty}.jar">
+                  <zipfileset excludes="META-INF/native/**" src="${culver.tcnative}"/>
                 </zip>
                 <unzip dest="${project.build.directory}/app/native">
                   <fileset file="${org.rocksdb:rocksdbjni:jar}"/>
                   <fileset file="${com.github.luben:zstd-jni:jar}"/>
-                  <fileset file="${io.netty:netty-tcnative-boringssl-static:jar:linux-x86_64}"/>
+                  <fileset file="${culver.tcnative}"/>
                   <fileset file="${com.goterl:lazysodium-java:jar}"/>
-                  <patternset includes="librocksdbjni-linux64.so linux64/libsodium.so linux/amd64/*.so META-INF/native/*.so"/>
+                  <patternset includes="${culver.natives} META-INF/native/*.so"/>
                   <mapper type="flatten"/>
                 </unzip>
 
@@ -153,14 +160,14 @@
             </goals>
             <phase>${culver.packages.phase}</phase>
             <configuration>
-              <deb>${project.build.directory}/culver_${project.version}_amd64.deb</deb>
+              <deb>${project.build.directory}/culver_${project.version}_${culver.arch.debian}.deb</deb>
               <controlDir>${project.build.directory}/control</controlDir>
               <attach>false</attach>
               <verbose>false</verbose>
               <dataSet>
                 <data>
                   <type>archive</type>
-                  <src>${project.build.directory}/culver-${project.version}-linux-x64.tar.gz</src>
+                  <src>${project.build.directory}/culver-${project.version}-linux-${culver.arch}.tar.gz</src>
                   <mapper>
                     <type>perm</type>
                     <strip>1</strip>
@@ -250,6 +257,20 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <culver.arch>arm64</culver.arch>
+        <culver.arch.debian>arm64</culver.arch.debian>
+        <culver.arch.netty>aarch_64</culver.arch.netty>
+        <culver.natives>librocksdbjni-linux-aarch64.so arm64/libsodium.so linux/aarch64/*.so</culver.natives>
+      </properties>
+    </profile>
     <profile>
       <id>tests</id>
       <activation>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- The archive: bin/culver, a Java runtime, and the jars with the native libraries of one platform. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <id>linux-x64</id>
+  <id>linux-${culver.arch}</id>
   <formats>
     <format>tar.gz</format>
   </formats>

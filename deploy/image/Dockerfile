@@ -1,7 +1,7 @@
 # The image of all roles. In the root of the project, after ./mvnw package -Dmaven.test.skip=true:
 #   docker build -f deploy/image/Dockerfile -t culver:VERSION .
 FROM debian:bookworm-slim AS files
-ADD deploy/target/culver-*-linux-x64.tar.gz /image/opt/
+ADD deploy/target/culver-*-linux-*.tar.gz /image/opt/
 
 # Of Debian, only the libraries that Culver needs, a shell, and tar for "kubectl cp". Each package brings
 # its copyright file; gcc-12-base has those of libgcc-s1 and libstdc++6.
