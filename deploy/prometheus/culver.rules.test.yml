@@ -113,7 +113,7 @@ tests:
       - alertname: CulverStoreUnavailable
         eval_time: 30m
         exp_alerts:
-          - exp_labels: {severity: critical, instance: a}
+          - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: More than a tenth of the calls at a fail
               runbook: docs/operating/repair.md#store-unavailable

@@ -78,6 +78,7 @@ class MonitoringFilesTest {
     void eachAlarmIsExplained() throws IOException {
         String rules = read("deploy/prometheus/culver.rules.yml");
         assertEquals(all(ALERT, 1, rules), all(LISTED, 1, read("docs/operating/monitoring.md")));
+        assertEquals(all(ALERT, 1, rules).size(), RUNBOOK.matcher(rules).results().count());
         for (MatchResult runbook : RUNBOOK.matcher(rules).results().toList()) {
             Path page = tree.root().resolve("docs").resolve(runbook.group(1));
             assertTrue(
@@ -107,5 +108,26 @@ class MonitoringFilesTest {
         }
         String output = new String(test.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, test.waitFor(), output);
+    }
+
+    @Test
+    void eachMetricOfTroubleHasARule() throws IOException {
+        Set<String> unread = documented();
+        unread.removeIf(it ->
+                !it.matches(
+                        ".*_(un[a-z]+|fail|refused|lost|loss|damage|late|away|paused|gaps|evict|limit|alarms).*"));
+        unread.removeAll(all(METRIC, 0, read("deploy/prometheus/culver.rules.yml")));
+
+        assertEquals(
+                Set.of(
+                        // A rule reads the gauge beside each of these.
+                        "culver_owner_damages_total",
+                        "culver_round_failures_total",
+                        "culver_spam_failures_total",
+                        // Usual while nodes change, and without harm.
+                        "culver_owner_commit_lost_total",
+                        "culver_unshared_guesses_total",
+                        "imap_unshared_guesses_total"),
+                unread);
     }
 }
