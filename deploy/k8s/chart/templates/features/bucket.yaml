@@ -1,0 +1,3 @@
+{{- if .Values.bucket.name }}
+{{ include "culver.egress" (dict "name" "bucket" "to" .Values.bucket) }}
+{{- end }}

@@ -1,0 +1,32 @@
+{{- define "culver.ingressAnnotations" }}
+nginx.ingress.kubernetes.io/backend-protocol: HTTPS
+nginx.ingress.kubernetes.io/proxy-body-size: "0"
+nginx.ingress.kubernetes.io/proxy-buffering: "off"
+nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
+nginx.ingress.kubernetes.io/proxy-read-timeout: "3600"
+{{- end }}
+{{- if and .Values.console.host .Values.console.ingressClass }}
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: http
+  # Any controller must use TLS to the pods, and pass on uploads and streams without buffering or limiting them.
+  annotations:
+    {{- mergeOverwrite (include "culver.ingressAnnotations" . | fromYaml) .Values.console.annotations | toYaml | nindent 4 }}
+spec:
+  ingressClassName: {{ .Values.console.ingressClass }}
+  tls:
+    - hosts: [{{ .Values.console.host }}]
+      secretName: http-certificate
+  rules:
+    - host: {{ .Values.console.host }}
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: http
+                port:
+                  name: https
+{{- end }}

@@ -1,0 +1,37 @@
+{{- /* What values.schema.json cannot say in plain words. */}}
+{{- $v := .Values }}
+{{- $config := include "culver.keys" $v.config | fromYaml }}
+{{- if not $v.trial }}
+  {{- if not (get $config "cassandra.contact-points") }}
+    {{- fail "config.cassandra.contact-points is missing: name your Cassandra, or set trial=true" }}
+  {{- end }}
+  {{- if not (or $v.cassandra.namespace $v.cassandra.networks) }}
+    {{- fail "cassandra.namespace or cassandra.networks is missing: the network policy needs one" }}
+  {{- end }}
+  {{- if lt (dig "cassandra.replication-factor" 3 $config | int) 2 }}
+    {{- fail "config.cassandra.replication-factor: with one replica, one lost disk loses mail; give 3" }}
+  {{- end }}
+{{- end }}
+{{- range $key, $value := $config }}
+  {{- if or (regexMatch "[.-]port$" $key) (has $key (list "role" "data" "search.name")) }}
+    {{- fail (printf "config.%s: the chart's pods and services rely on their own value; take it out" $key) }}
+  {{- end }}
+{{- end }}
+{{- range $name, $role := include "culver.roles" . | fromYaml }}
+  {{- range $role.env }}
+    {{- if regexMatch "^CULVER_(STORE|CASSANDRA_.*)$" .name }}
+      {{- fail (printf "%s.env has %s: the store is set in config.cassandra" $name .name) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- $needs := dict "issuer" "host" "bucket.name" "bucket.endpoint bucket.networks" "console.host" "console.namespace console.proxies"
+    "backup.claim" "backup.kubectlImage backup.apiNetworks cassandra.namespace" }}
+{{- $flat := include "culver.keys" (pick $v "issuer" "host" "bucket" "console" "backup" "cassandra") | fromYaml }}
+{{- range $feature, $others := $needs }}
+  {{- range splitList " " $others }}
+    {{- if and (get $flat $feature) (not (get $flat .)) }}{{ fail (printf "%s is missing: %s needs it" . $feature) }}{{ end }}
+  {{- end }}
+{{- end }}
+{{- if and $v.console.host (eq (empty $v.console.gateway) (empty $v.console.ingressClass)) }}
+  {{- fail "console.host needs either console.gateway or console.ingressClass" }}
+{{- end }}
