@@ -7,16 +7,4 @@ components:
   - ../common
 
 resources:
-  - frontend-http.yaml
-  - frontend-imap.yaml
-  - lmtp.yaml
-  - mailbox.yaml
-  - search.yaml
-
-patches:
-  - path: roles.yaml
-    target:
-      kind: Deployment|StatefulSet
-  - path: deployment.yaml
-    target:
-      kind: Deployment
+  - roles.yaml

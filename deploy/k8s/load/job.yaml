@@ -1,3 +1,4 @@
+# deploy/k8s/render writes this file from chart/templates/features/load.yaml.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -15,12 +16,13 @@ spec:
         # Not "culver": pods of that name may reach the mailbox nodes.
         app.kubernetes.io/name: culver-load
     spec:
-      restartPolicy: Never
       automountServiceAccountToken: false
       enableServiceLinks: false
+      restartPolicy: Never
       securityContext:
-        runAsNonRoot: true
         fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        runAsNonRoot: true
         seccompProfile:
           type: RuntimeDefault
       containers:

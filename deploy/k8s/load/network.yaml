@@ -1,3 +1,4 @@
+# deploy/k8s/render writes this file from chart/templates/features/load-network.yaml.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -22,10 +23,8 @@ spec:
       ports:
         - port: 1024
     - ports:
-        - port: 53
-          protocol: UDP
-        - port: 53
-          protocol: TCP
+        - {port: 53, protocol: UDP}
+        - {port: 53, protocol: TCP}
 ---
 # While this exists, pods with the load's label can send mail to all users.
 apiVersion: networking.k8s.io/v1

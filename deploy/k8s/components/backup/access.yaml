@@ -1,3 +1,31 @@
+# deploy/k8s/render writes this file from chart/templates/features/backup-access.yaml.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: backup
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: backup
+  policyTypes: [Egress]
+  egress:
+    - ports:
+        - {port: 53, protocol: UDP}
+        - {port: 53, protocol: TCP}
+    - to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: cassandra
+      ports:
+        - port: 9042
+    # The API server, as "kubectl -n default get endpointslice kubernetes" shows it.
+    - to:
+        - ipBlock:
+            cidr: 10.0.255.0/28
+      ports:
+        - port: 443
+        - port: 6443
+---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -15,32 +43,3 @@ rules:
   - apiGroups: [""]
     resources: [pods/exec]
     verbs: [get, create]
----
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: backup
-spec:
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/component: backup
-  policyTypes: [Egress]
-  egress:
-    - ports:
-        - port: 53
-          protocol: UDP
-        - port: 53
-          protocol: TCP
-    - to:
-        - namespaceSelector:
-            matchLabels:
-              kubernetes.io/metadata.name: cassandra
-      ports:
-        - port: 9042
-    # The API server, as "kubectl -n default get endpointslice kubernetes" shows it.
-    - to:
-        - ipBlock:
-            cidr: 10.0.255.0/28
-      ports:
-        - port: 443
-        - port: 6443

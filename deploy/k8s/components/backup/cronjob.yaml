@@ -1,3 +1,4 @@
+# deploy/k8s/render writes this file from chart/templates/features/backup.yaml.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -7,7 +8,7 @@ metadata:
     app.kubernetes.io/name: culver-backup
     app.kubernetes.io/component: backup
 spec:
-  schedule: 0 2 * * *
+  schedule: "0 2 * * *"
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
@@ -59,12 +60,12 @@ spec:
                   value: cassandra
                 - name: CASSANDRA_CONTAINER
                   value: cassandra
-                - name: CULVER_STORE
-                  value: cassandra
-                - name: CULVER_CASSANDRA_PASSWORD_FILE
-                  value: /etc/culver/secrets/cassandra-password
                 - name: CULVER_CASSANDRA_AUTHORITY
-                  value: /etc/culver/secrets/cassandra-authority.pem
+                  value: "/etc/culver/secrets/cassandra-authority.pem"
+                - name: CULVER_CASSANDRA_PASSWORD_FILE
+                  value: "/etc/culver/secrets/cassandra-password"
+                - name: CULVER_STORE
+                  value: "cassandra"
               resources:
                 requests:
                   cpu: 200m
@@ -104,6 +105,7 @@ spec:
             - name: secrets
               secret:
                 secretName: mailbox
+                optional: true
                 items:
                   - {key: cassandra-password, path: cassandra-password}
                   - {key: cassandra-authority.pem, path: cassandra-authority.pem}

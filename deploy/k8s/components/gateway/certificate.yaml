@@ -1,17 +1,5 @@
-# The pods present it to the gateway.
-apiVersion: cert-manager.io/v1
-kind: Certificate
-metadata:
-  name: gateway
-spec:
-  secretName: gateway-certificate
-  dnsNames:
-    - mail.example.org
-  issuerRef:
-    kind: ClusterIssuer
-    name: letsencrypt
----
-# For an HTTP-01 challenge, cert-manager starts a pod in this namespace, which the gateway must reach.
+# deploy/k8s/render writes this file from chart/templates/features/console-certificate.yaml.
+# For an HTTP-01 challenge, cert-manager starts a pod in this namespace, which the proxy must reach.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -26,3 +14,16 @@ spec:
         - namespaceSelector:
             matchLabels:
               culver.io/http: allowed
+---
+# The pods present it to the proxy.
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata:
+  name: gateway
+spec:
+  secretName: gateway-certificate
+  dnsNames:
+    - mail.example.org
+  issuerRef:
+    kind: ClusterIssuer
+    name: letsencrypt

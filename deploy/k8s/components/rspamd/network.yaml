@@ -1,17 +1,14 @@
-# Rspamd's controller. If it runs outside of this cluster, name its network in an ipBlock.
+# deploy/k8s/render writes this file from chart/templates/features/rspamd.yaml.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: rspamd
 spec:
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/component: mailbox
+  podSelector: {matchLabels: {app.kubernetes.io/component: mailbox}}
   policyTypes: [Egress]
   egress:
     - to:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: rspamd
-      ports:
-        - port: 11334
+      ports: [{port: 11334}]

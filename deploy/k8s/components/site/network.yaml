@@ -1,24 +1,4 @@
-# Replace 192.0.2.0/24 with the addresses of the other site. The load balancer must pass TLS through.
-apiVersion: v1
-kind: Service
-metadata:
-  name: site
-  # For AWS, whose load balancer would otherwise be an internal one.
-  annotations:
-    service.beta.kubernetes.io/aws-load-balancer-type: external
-    service.beta.kubernetes.io/aws-load-balancer-scheme: internet-facing
-spec:
-  type: LoadBalancer
-  # Keeps the caller's address, for the policy below.
-  externalTrafficPolicy: Local
-  # A pod that starts must hear of a promotion before it is ready.
-  publishNotReadyAddresses: true
-  selector:
-    app.kubernetes.io/component: mailbox
-  ports:
-    - name: site
-      port: 7443
----
+# deploy/k8s/render writes this file from chart/templates/features/standby.yaml.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -30,11 +10,35 @@ spec:
   policyTypes: [Ingress, Egress]
   ingress:
     - from:
-        - ipBlock: {cidr: 192.0.2.0/24}
+        - ipBlock:
+            cidr: 192.0.2.0/24
       ports:
         - port: 7443
   egress:
     - to:
-        - ipBlock: {cidr: 192.0.2.0/24}
+        - ipBlock:
+            cidr: 192.0.2.0/24
       ports:
         - port: 7443
+---
+# The policy names the addresses of the other site. The load balancer must pass TLS through.
+apiVersion: v1
+kind: Service
+metadata:
+  name: site
+  annotations:
+    service.beta.kubernetes.io/aws-load-balancer-nlb-target-type: instance
+    service.beta.kubernetes.io/aws-load-balancer-scheme: internet-facing
+    service.beta.kubernetes.io/aws-load-balancer-type: external
+spec:
+  ipFamilyPolicy: PreferDualStack
+  type: LoadBalancer
+  # Keeps the client's address.
+  externalTrafficPolicy: Local
+  # A pod that starts must hear of a promotion before it is ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: mailbox
+  ports:
+    - name: site
+      port: 7443

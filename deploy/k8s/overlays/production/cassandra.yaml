@@ -1,16 +1,13 @@
-# Only mailbox nodes reach Cassandra. If it runs in this cluster, select its pods instead of its network.
+# deploy/k8s/render writes this file from chart/templates/cassandra.yaml.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: cassandra
 spec:
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/component: mailbox
+  podSelector: {matchLabels: {app.kubernetes.io/component: mailbox}}
   policyTypes: [Egress]
   egress:
     - to:
         - ipBlock:
             cidr: 10.0.1.0/24
-      ports:
-        - port: 9042
+      ports: [{port: 9042}]

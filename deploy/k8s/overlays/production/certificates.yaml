@@ -1,23 +1,13 @@
-# The certificate for clients, from an issuer that they trust.
+# deploy/k8s/render writes this file from chart/templates/certificates.yaml.
+# The certificate for clients. Its issuer must solve DNS-01, as the load balancer has no port 80.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
   name: imap
 spec:
   secretName: imap-certificate
-  dnsNames:
-    - imap.example.org
-  issuerRef:
-    kind: ClusterIssuer
-    name: letsencrypt
----
-# An authority of its own, with which Culver's processes trust each other. Each certificate names the role of its owner.
-apiVersion: cert-manager.io/v1
-kind: Issuer
-metadata:
-  name: self-signed
-spec:
-  selfSigned: {}
+  dnsNames: ["imap.example.org"]
+  issuerRef: {kind: ClusterIssuer, name: letsencrypt}
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -28,18 +18,9 @@ spec:
   commonName: culver
   isCA: true
   duration: 87600h
-  privateKey:
-    algorithm: ECDSA
-  issuerRef:
-    name: self-signed
----
-apiVersion: cert-manager.io/v1
-kind: Issuer
-metadata:
-  name: authority
-spec:
-  ca:
-    secretName: authority
+  # With a new key, roles whose certificates are renewed at different times would not trust each other.
+  privateKey: {algorithm: ECDSA, rotationPolicy: Never}
+  issuerRef: {name: self-signed}
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -47,14 +28,10 @@ metadata:
   name: frontend-http
 spec:
   secretName: frontend-http-certificate
-  uris:
-    - spiffe://culver/frontend-http
+  uris: ["spiffe://culver/frontend-http"]
   usages: [digital signature, client auth, server auth]
-  privateKey:
-    algorithm: ECDSA
-    rotationPolicy: Always
-  issuerRef:
-    name: authority
+  privateKey: {algorithm: ECDSA, rotationPolicy: Always}
+  issuerRef: {name: authority}
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -62,14 +39,10 @@ metadata:
   name: frontend-imap
 spec:
   secretName: frontend-imap-certificate
-  uris:
-    - spiffe://culver/frontend-imap
+  uris: ["spiffe://culver/frontend-imap"]
   usages: [digital signature, client auth, server auth]
-  privateKey:
-    algorithm: ECDSA
-    rotationPolicy: Always
-  issuerRef:
-    name: authority
+  privateKey: {algorithm: ECDSA, rotationPolicy: Always}
+  issuerRef: {name: authority}
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -77,14 +50,10 @@ metadata:
   name: lmtp
 spec:
   secretName: lmtp-certificate
-  uris:
-    - spiffe://culver/lmtp
+  uris: ["spiffe://culver/lmtp"]
   usages: [digital signature, client auth, server auth]
-  privateKey:
-    algorithm: ECDSA
-    rotationPolicy: Always
-  issuerRef:
-    name: authority
+  privateKey: {algorithm: ECDSA, rotationPolicy: Always}
+  issuerRef: {name: authority}
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -92,14 +61,10 @@ metadata:
   name: mailbox
 spec:
   secretName: mailbox-certificate
-  uris:
-    - spiffe://culver/mailbox
+  uris: ["spiffe://culver/mailbox"]
   usages: [digital signature, client auth, server auth]
-  privateKey:
-    algorithm: ECDSA
-    rotationPolicy: Always
-  issuerRef:
-    name: authority
+  privateKey: {algorithm: ECDSA, rotationPolicy: Always}
+  issuerRef: {name: authority}
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -107,11 +72,22 @@ metadata:
   name: search
 spec:
   secretName: search-certificate
-  uris:
-    - spiffe://culver/search
+  uris: ["spiffe://culver/search"]
   usages: [digital signature, client auth, server auth]
-  privateKey:
-    algorithm: ECDSA
-    rotationPolicy: Always
-  issuerRef:
-    name: authority
+  privateKey: {algorithm: ECDSA, rotationPolicy: Always}
+  issuerRef: {name: authority}
+---
+# An authority of its own, with which Culver's processes trust each other. Each certificate names the role of its owner.
+apiVersion: cert-manager.io/v1
+kind: Issuer
+metadata:
+  name: self-signed
+spec:
+  selfSigned: {}
+---
+apiVersion: cert-manager.io/v1
+kind: Issuer
+metadata:
+  name: authority
+spec:
+  ca: {secretName: authority}

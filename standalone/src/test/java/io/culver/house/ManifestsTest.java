@@ -66,7 +66,7 @@ class ManifestsTest {
     private static final Path MANIFESTS = SourceTree.here().root().resolve("deploy/k8s");
     private static final String PRODUCTION = "overlays/production";
 
-    private static final JsonMapper STRICT =
+    static final JsonMapper STRICT =
             JsonMapper.builder()
                     .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                     .annotationIntrospector(new WithoutOtherProperties())
@@ -100,7 +100,7 @@ class ManifestsTest {
         Map<String, Object> file = new HashMap<>();
         for (KubernetesResource resource : resources) {
             if (resource instanceof ConfigMap configuration
-                    && !configuration.getData().containsKey("on-node")) {
+                    && configuration.getData().containsKey("culver.yml")) {
                 Path copy = folder.resolve("culver.yml");
                 Files.writeString(copy, configuration.getData().get("culver.yml"));
                 file.putAll(ConfigFile.read(copy));
@@ -233,7 +233,7 @@ class ManifestsTest {
             PodTemplateSpec pod = deployment.getSpec().getTemplate();
             for (Object value : keys(pod).values()) {
                 Path file = Path.of(value.toString());
-                if (file.startsWith("/etc/culver")) {
+                if (file.startsWith("/etc/culver") && !file.startsWith("/etc/culver/expected")) {
                     String secret =
                             volume(pod, String.valueOf(file.getParent()))
                                     .getSecret()
@@ -342,7 +342,7 @@ class ManifestsTest {
     }
 
     /** The keys that the pod's environment variables set. */
-    private static Map<String, Object> keys(PodTemplateSpec pod) {
+    static Map<String, Object> keys(PodTemplateSpec pod) {
         Map<String, String> variables =
                 pod.getSpec().getContainers().getFirst().getEnv().stream()
                         .filter(it -> !it.getName().equals("CULVER_JAVA_OPTS"))
