@@ -52,6 +52,8 @@ packages=(
     dovecot-imapd dovecot-sieve postfix
     # Faults of disks and networks; hashes and certificates.
     e2fsprogs exfat-fuse exfatprogs gcc iproute2 iptables libc6-dev libsodium23 openssl procps
+    # Linters for the scripts of deploy/k8s.
+    flake8 mypy shellcheck
     # The libraries of Exim and HAProxy.
     libgnutls-dane0 libidn12 liblua5.3-0 libmariadb3 libopentracing-c-wrapper0 libpq5 libspf2-2
 )
@@ -67,5 +69,6 @@ export HORDE_LIBRARIES=$programs/horde/usr/share/php
 
 from_conda_forge weed seaweedfs=4.18
 from_conda_forge kubectl kubernetes-client
+from_conda_forge helm kubernetes-helm
 from_conda_forge cargo rust
 from_conda_forge npm nodejs
