@@ -9,7 +9,6 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Needs no answer of the store. */
 @Description(
@@ -35,18 +34,13 @@ public record CheckCluster() implements Operation<ClusterTopic, Health> {
     public void print(Health health, Output out) {
         out.line("%s", health.verdict().line());
         health.faults().forEach(it -> out.line("%s", it.line()));
-        Map<String, Long> groups =
-                health.processes().stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        it ->
-                                                it.role()
-                                                        + " "
-                                                        + it.version()
-                                                                .map(Version::number)
-                                                                .orElse("before 0.6"),
-                                        TreeMap::new,
-                                        Collectors.counting()));
+        Map<String, Integer> groups = new TreeMap<>();
+        for (Health.RunningProcess it : health.processes()) {
+            groups.merge(
+                    it.role() + " " + it.version().map(Version::number).orElse("before 0.6"),
+                    1,
+                    Integer::sum);
+        }
         groups.forEach((group, count) -> out.line("running: %d %s", count, group));
         out.exitWith(health.verdict().code());
     }

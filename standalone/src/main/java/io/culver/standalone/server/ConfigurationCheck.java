@@ -80,6 +80,10 @@ public final class ConfigurationCheck {
                         harmless.put(key, 0);
                     });
         }
+        startAndStop(harmless);
+    }
+
+    private static void startAndStop(Map<String, Object> harmless) throws IOException {
         Path data = Files.createTempDirectory("culver-check-");
         try {
             harmless.put("culver.data", data.toString());

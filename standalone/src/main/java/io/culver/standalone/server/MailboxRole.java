@@ -30,6 +30,7 @@ import io.culver.standalone.config.HandoverSettings;
 import io.culver.standalone.config.MailboxSettings;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.config.StoreKind;
+import io.grpc.Channel;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
@@ -38,6 +39,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Starts the mailbox service, and the port for the commands of operators. */
@@ -76,19 +78,14 @@ final class MailboxRole {
                 new Sensors(
                         Optional.of(roster),
                         ExpectedProcesses.in(settings.management().expectedProcesses()));
+        Function<Supplier<Channel>, Surroundings> around =
+                own ->
+                        new Surroundings(
+                                process.data(), own, search.nodes(), Optional.of(nodes), sensors);
         var started =
                 new Administration(
                         process,
-                        own ->
-                                open(
-                                        new SearchServiceClient(search),
-                                        peers,
-                                        new Surroundings(
-                                                process.data(),
-                                                own,
-                                                search.nodes(),
-                                                Optional.of(nodes),
-                                                sensors)));
+                        own -> open(new SearchServiceClient(search), peers, around.apply(own)));
         MailboxNode node = started.node();
         new SitePort(process).listen(node);
         var membership =
