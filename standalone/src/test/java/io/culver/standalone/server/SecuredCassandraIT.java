@@ -166,7 +166,7 @@ class SecuredCassandraIT {
     @Test
     void checksTheHostOfANode() {
         String byName = "localhost:" + cassandra.node().contactPoint().getPort();
-        refuses("cannot be reached by TLS: ", Map.of("contact-points", byName));
+        refuses("see culver.cassandra.check-hosts", Map.of("contact-points", byName));
         open(Map.of("contact-points", byName, "check-hosts", "false")).close();
     }
 
