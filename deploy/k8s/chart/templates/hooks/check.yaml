@@ -28,6 +28,7 @@ spec:
           securityContext: {{ toJson $server.securityContext }}
           resources: {requests: {cpu: 10m, memory: 256Mi}, limits: {{ toJson $server.resources.limits }}}
           volumeMounts:
+            - {name: running, mountPath: /etc/culver/running}
             {{- if not $.Values.trial }}
             - {name: trial, mountPath: /etc/culver/trial}
             {{- end }}
@@ -55,5 +56,15 @@ spec:
         {{- end }}
         {{- end }}
       volumes:
+        - {name: running, configMap: {name: culver, optional: true}}
         - {name: trial, secret: {secretName: culver-trial, optional: true, items: [{key: ca.crt, path: ca.crt}]}}
         {{- uniq $volumes | toYaml | nindent 8 }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+{{ include "culver.hook" (dict "name" "culver-check" "at" "pre-install,pre-upgrade,pre-rollback") }}
+spec:
+  podSelector: {matchLabels: {app.kubernetes.io/name: culver-check}}
+  policyTypes: [Ingress, Egress]
+  egress:
+    {{- include "culver.dns" . | nindent 4 }}

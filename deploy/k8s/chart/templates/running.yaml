@@ -1,0 +1,25 @@
+{{- /* Compares with the mailbox pods that run, also those of an overlay. What is looked up can only refuse; it is never rendered. */}}
+{{- $namespace := .Release.Namespace }}
+{{- $running := lookup "apps/v1" "Deployment" $namespace "mailbox" }}
+{{- if and $running (dig "status" "readyReplicas" 0 $running) }}
+  {{- $pod := $running.spec.template.spec }}
+  {{- $keyspace := "culver" }}
+  {{- range $pod.volumes }}
+    {{- if and (eq .name "config") .configMap }}
+      {{- $file := lookup "v1" "ConfigMap" $namespace .configMap.name | dig "data" "culver.yml" "" | fromYaml }}
+      {{- $keyspace = include "culver.keys" $file | fromYaml | dig "culver.cassandra.keyspace" $keyspace }}
+    {{- end }}
+    {{- if and (eq .name "secrets") .secret (not $.Values.trial) (ne .secret.secretName "culver-trial") }}
+      {{- $old := lookup "v1" "Secret" $namespace .secret.secretName | dig "data" "credential-keys" "" }}
+      {{- if and $old (ne $old (lookup "v1" "Secret" $namespace $.Values.secret | dig "data" "credential-keys" $old)) }}
+        {{- fail (printf "secret: %s has other credential-keys than %s, which is in use" $.Values.secret .secret.secretName) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- range (first $pod.containers).env }}
+    {{- if eq .name "CULVER_CASSANDRA_KEYSPACE" }}{{ $keyspace = .value }}{{ end }}
+  {{- end }}
+  {{- if ne (toString $keyspace) (include "culver.keys" .Values.config | fromYaml | dig "cassandra.keyspace" "culver" | toString) }}
+    {{- fail (printf "config.cassandra.keyspace: the mail is in %s; to change that, first stop all mailbox pods" $keyspace) }}
+  {{- end }}
+{{- end }}
