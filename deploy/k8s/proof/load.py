@@ -31,6 +31,7 @@ class User(threading.Thread):
 
     def run(self) -> None:
         while not self.load.stopped.wait(1):
+            session = None
             try:
                 session = self.connect()
                 while not self.load.stopped.wait(3):
@@ -38,7 +39,8 @@ class User(threading.Thread):
                     self.use(session)
             except (OSError, imaplib.IMAP4.error) as failure:
                 # A front end that stops says so between two commands, and mail programs reconnect.
-                events = self.load.ended if "shutting down" in str(failure) else self.load.refused
+                bye = session.untagged_responses.get("BYE") if session else failure
+                events = self.load.ended if "shutting down" in str(bye) else self.load.refused
                 events.append(f"{time.strftime('%X')} {failure!r}")
 
     def message(self) -> bytes:
