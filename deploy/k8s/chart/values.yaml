@@ -121,7 +121,7 @@ all:
   # replicas: 3       The trial has two mailbox pods, and one of each other role.
   # maxReplicas: 30   Adds an autoscaler by CPU, and by the further "metrics".
   metrics: []
-  # The defaults are in files/roles.yaml.
+  # Yours replace the defaults, which are in files/roles.yaml.
   resources: {}
   # Half of the memory is heap. Java would take a quarter.
   javaOptions: -XX:MaxRAMPercentage=50

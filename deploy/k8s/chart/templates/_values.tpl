@@ -8,7 +8,9 @@
     {{- $_ = set $role "replicas" (eq $name "mailbox" | ternary 2 1) -}}
     {{- $_ = set $role "resources" (fromYaml "{requests: {cpu: 100m, memory: 768Mi}, limits: {memory: 2Gi}}") -}}
   {{- end -}}
-  {{- $_ = mergeOverwrite $role (deepCopy $.Values.all) (deepCopy (get $.Values $name | default dict)) -}}
+  {{- $own := mergeOverwrite (deepCopy $.Values.all) (deepCopy (get $.Values $name | default dict)) -}}
+  {{- if $own.resources }}{{ $_ = unset $role "resources" }}{{ end -}}
+  {{- $_ = mergeOverwrite $role $own -}}
   {{- $_ = set $role "isScaled" (and (gt (int $role.replicas) 0) (gt (int $role.maxReplicas) (int $role.replicas))) -}}
 {{- end -}}
 {{- toYaml $roles -}}
