@@ -16,6 +16,7 @@ import io.culver.model.login.SignOnRefusal;
 import io.culver.node.account.ShowAccount;
 import io.culver.node.api.Right;
 import io.culver.node.cluster.ClusterState;
+import io.culver.node.cluster.Health;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.hold.KeptAccount;
 import io.culver.node.hold.evidence.Gap;
@@ -66,6 +67,7 @@ class LanguageTest {
                     Map.entry("app-passwords.access", AppPassword.Access.class),
                     Map.entry("by", ChangeAuthor.Kind.class),
                     Map.entry("cluster.node", ClusterState.Readiness.class),
+                    Map.entry("cluster.verdict", Health.Verdict.class),
                     Map.entry("cluster.store", StoreLayout.Kind.class),
                     Map.entry("error", MailError.class),
                     Map.entry("error.mail", ShowAccount.MailState.class),
