@@ -58,7 +58,7 @@ public final class HealthCheck {
             MailboxService core, Surroundings process, Optional<ObjectCommands> objects) {
         Clock clock = core.node().clock();
         AccountDirectory directory = core.accounts().store().directory();
-        var probe = new StoreProbe(it -> directory.find(it), core.threads());
+        var probe = new StoreProbe(it -> directory.findQuickly(it), core.threads());
         var check =
                 new HealthCheck(
                         process,
