@@ -1,7 +1,8 @@
 {{- /* Compares with the mailbox pods that run, also those of an overlay. What is looked up can only refuse; it is never rendered. */}}
 {{- $namespace := .Release.Namespace }}
 {{- $running := lookup "apps/v1" "Deployment" $namespace "mailbox" }}
-{{- if and $running (dig "status" "readyReplicas" 0 $running) }}
+{{- /* Unready pods count, too: they serve again when Cassandra returns. */}}
+{{- if and $running $running.spec.replicas }}
   {{- $pod := $running.spec.template.spec }}
   {{- $keyspace := "culver" }}
   {{- range $pod.volumes }}
