@@ -1,5 +1,6 @@
 package io.culver.node.cluster;
 
+import io.culver.accounts.store.AccountDirectory;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
@@ -16,6 +17,7 @@ import io.culver.node.objects.ObjectsTopic;
 import io.culver.node.task.OpenTasks;
 import io.culver.node.task.TaskTopic;
 import io.culver.storage.StoreLayout;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -68,11 +70,27 @@ public record ClusterTopic(
                         .blobs()
                         .compaction()
                         .map(it -> new UntunedTables(it, core.node().meters())),
-                HealthCheck.of(core, process, objects.configured()));
+                healthOf(core, process, objects.configured()));
     }
 
     @Override
     public List<Round> rounds() {
         return untuned.map(UntunedTables::round).stream().toList();
+    }
+
+    private static HealthCheck healthOf(
+            MailboxService core, Surroundings process, Optional<ObjectCommands> objects) {
+        Clock clock = core.node().clock();
+        AccountDirectory directory = core.accounts().store().directory();
+        var probe = new StoreProbe(it -> directory.findQuickly(it), core.threads());
+        var check =
+                new HealthCheck(
+                        process,
+                        new StoreWatch(probe, core.threads(), clock),
+                        core.mail().store().layout(),
+                        () -> objects.flatMap(ObjectCommands::trouble).isPresent(),
+                        clock);
+        check.register(core.node().meters());
+        return check;
     }
 }

@@ -1,13 +1,10 @@
 package io.culver.node.cluster;
 
-import io.culver.accounts.store.AccountDirectory;
-import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.handover.Roster;
 import io.culver.node.api.Surroundings;
 import io.culver.node.cluster.Health.RunningProcess;
 import io.culver.node.cluster.Health.Shortfall;
 import io.culver.node.cluster.Health.Verdict;
-import io.culver.node.objects.ObjectCommands;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.trust.ProcessRole;
@@ -52,22 +49,6 @@ public final class HealthCheck {
         this.layout = layout;
         this.isBucketPaused = isBucketPaused;
         this.clock = clock;
-    }
-
-    static HealthCheck of(
-            MailboxService core, Surroundings process, Optional<ObjectCommands> objects) {
-        Clock clock = core.node().clock();
-        AccountDirectory directory = core.accounts().store().directory();
-        var probe = new StoreProbe(it -> directory.findQuickly(it), core.threads());
-        var check =
-                new HealthCheck(
-                        process,
-                        new StoreWatch(probe, core.threads(), clock),
-                        core.mail().store().layout(),
-                        () -> objects.flatMap(ObjectCommands::trouble).isPresent(),
-                        clock);
-        check.register(core.node().meters());
-        return check;
     }
 
     /** Asks the store, for a few seconds at most. */
@@ -184,7 +165,7 @@ public final class HealthCheck {
         };
     }
 
-    private void register(MeterRegistry meters) {
+    void register(MeterRegistry meters) {
         Gauge.builder("culver_cluster_verdict", this, it -> it.lastKnown().verdict().code())
                 .register(meters);
         Gauge.builder("culver_store_responds", store, it -> it.awaySince().isEmpty() ? 1 : 0)
