@@ -342,7 +342,33 @@ public final class AccountDeletion {
      * @param work renews the claim between its steps, and calls {@link #forget} or {@link #hide} at
      *     its end
      */
-    public record Removal(Predicate<Deletion> isWanted, BiConsumer<Deletion, Claim> work) {}
+    public record Removal(Predicate<Deletion> isWanted, BiConsumer<Deletion, Progress> work) {}
+
+    /** What a removal may do with its claim. */
+    public static final class Progress {
+        private final Claim claim;
+
+        private Progress(Claim claim) {
+            this.claim = claim;
+        }
+
+        public static Progress of(Claim claim) {
+            return new Progress(claim);
+        }
+
+        /** As {@link Intent#removedFrom}. */
+        public long removedFrom() {
+            return claim.intent().removedFrom();
+        }
+
+        public void noteRemovedFrom(long email) {
+            claim.noteRemovedFrom(email);
+        }
+
+        public void renewIfDue() {
+            claim.renewIfDue();
+        }
+    }
 
     /**
      * Runs a removal as the account's only operation. Of a live account, it only deletes the
@@ -370,7 +396,7 @@ public final class AccountDeletion {
         if (live.isPresent()) {
             keep(live.get());
         } else {
-            removal.work.accept(deletion.get(), claim);
+            removal.work.accept(deletion.get(), Progress.of(claim));
         }
     }
 

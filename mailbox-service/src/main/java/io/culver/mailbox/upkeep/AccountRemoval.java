@@ -1,7 +1,6 @@
 package io.culver.mailbox.upkeep;
 
 import io.culver.accounts.directory.AccountDeletion;
-import io.culver.accounts.intent.Claim;
 import io.culver.accounts.store.Deletion;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwners;
@@ -65,7 +64,8 @@ public final class AccountRemoval {
     public void remove(Deletion deletion, Runnable pause) {
         AccountId account = deletion.entry().account();
         if (!deletion.isErased() || !owners.guard().keeps(account)) {
-            BiConsumer<Deletion, Claim> work = (found, claim) -> removeClaimed(found, claim, pause);
+            BiConsumer<Deletion, AccountDeletion.Progress> work =
+                    (found, claim) -> removeClaimed(found, claim, pause);
             accounts.remove(
                     account,
                     new AccountDeletion.Removal(it -> it.time().equals(deletion.time()), work));
@@ -74,13 +74,13 @@ public final class AccountRemoval {
 
     /** Has rounds continue the removals that were interrupted. */
     public void finishInterrupted() {
-        BiConsumer<Deletion, Claim> work =
+        BiConsumer<Deletion, AccountDeletion.Progress> work =
                 (found, claim) -> removeClaimed(found, claim, Step::giveWay);
         accounts.finishRemovalsBy(new AccountDeletion.Removal(this::isDue, work));
     }
 
     /** As {@link #remove}, within an {@link AccountDeletion.Removal}. */
-    public void removeClaimed(Deletion deletion, Claim claim, Runnable pause) {
+    public void removeClaimed(Deletion deletion, AccountDeletion.Progress claim, Runnable pause) {
         AccountId account = deletion.entry().account();
         boolean isKept = owners.guard().keeps(account);
         if (isKept && deletion.isErased()) {
@@ -117,18 +117,18 @@ public final class AccountRemoval {
 
     /** Keeps the position in the account's intent. */
     private static final class StoredProgress implements RemovalProgress {
-        private final Claim claim;
+        private final AccountDeletion.Progress claim;
         private final Runnable pause;
         private int batches;
 
-        StoredProgress(Claim claim, Runnable pause) {
+        StoredProgress(AccountDeletion.Progress claim, Runnable pause) {
             this.claim = claim;
             this.pause = pause;
         }
 
         @Override
         public long removedFrom() {
-            long stored = claim.intent().removedFrom();
+            long stored = claim.removedFrom();
             return stored == 0 ? Long.MAX_VALUE : stored;
         }
 

@@ -391,7 +391,11 @@ class AccountRemovalTest {
         Intents intents = rig.intents();
         intents.finishBy(
                 Intent.Kind.ERASURE,
-                it -> removal.removeClaimed(deletion, it, batches::incrementAndGet));
+                it ->
+                        removal.removeClaimed(
+                                deletion,
+                                AccountDeletion.Progress.of(it),
+                                batches::incrementAndGet));
         DirectorySlice.ALL.forEach(intents::finishAbandoned);
         return batches.get();
     }

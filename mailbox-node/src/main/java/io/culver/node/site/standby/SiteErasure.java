@@ -1,7 +1,6 @@
 package io.culver.node.site.standby;
 
 import io.culver.accounts.directory.AccountDeletion;
-import io.culver.accounts.intent.Claim;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Deletion;
 import io.culver.mailbox.peer.StandbyWork;
@@ -158,7 +157,7 @@ public record SiteErasure(StandbyNode node, boolean knowsOfHolds) {
     }
 
     /** Sweeping completes it after a failure. */
-    private void remove(Deletion deletion, Claim claim) {
+    private void remove(Deletion deletion, AccountDeletion.Progress claim) {
         AccountId account = deletion.entry().account();
         // Not yet Deletion.erased, which under a legal hold means that nothing is left to do.
         Deletion due = Deletion.givenUp(deletion.entry());
