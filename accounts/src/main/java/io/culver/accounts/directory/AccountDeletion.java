@@ -23,6 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
@@ -343,6 +344,11 @@ public final class AccountDeletion {
      *     its end
      */
     public record Removal(Predicate<Deletion> isWanted, BiConsumer<Deletion, Progress> work) {}
+
+    /** For a restore: see {@link Intents#forgetPositions}. */
+    public static void forgetPositions(AccountStore store, Clock clock, RandomGenerator random) {
+        new Intents(store.registry(), clock, random).forgetPositions();
+    }
 
     /** What a removal may do with its claim. */
     public static final class Progress {

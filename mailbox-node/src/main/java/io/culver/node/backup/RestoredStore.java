@@ -1,6 +1,6 @@
 package io.culver.node.backup;
 
-import io.culver.accounts.intent.Intents;
+import io.culver.accounts.directory.AccountDeletion;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
@@ -104,7 +104,7 @@ public final class RestoredStore {
         new StoreCopy(accounts.registry(), clock).mark();
         markHolds();
         new LostEvents(accounts.registry(), clock).record();
-        new Intents(accounts.registry(), clock, random).forgetPositions();
+        AccountDeletion.forgetPositions(accounts, clock, random);
         rows.claimNames();
         deletions.ended().forEach(this::keepDeleted);
         List<Deletion> deleted = new ArrayList<>();
