@@ -5,6 +5,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,10 +25,6 @@ public final class FirstMail {
     private static final String TEXT = "Greetings from the harbour.";
     private static final int ATTEMPTS = 10;
 
-    /** The password is made in the pod, as the API's audit log has the commands. */
-    private static final String ADD =
-            "p=$(head -c 18 /dev/urandom | base64); echo $p | culver account add %s --password-file - >&2; echo $p";
-
     private FirstMail() {}
 
     /** The argument is the file of the certificate that mail programs see. */
@@ -45,7 +42,12 @@ public final class FirstMail {
             throws IOException, InterruptedException {
         String pod = mailboxPod(api);
         String account = "helm-" + UUID.randomUUID() + "@test.invalid";
-        String password = api.exec(pod, ADD.formatted(account)).strip();
+        // The password is made in the pod, as the API's audit log has the commands.
+        String add =
+                "p=$(head -c 18 /dev/urandom | base64); echo $p | culver account add "
+                        + account
+                        + " --password-file - >&2; echo $p";
+        String password = api.exec(pod, add).strip();
         try {
             deliver(account);
             read(tls, account, password);
@@ -81,7 +83,7 @@ public final class FirstMail {
     }
 
     private static void deliver(String account) throws IOException {
-        try (var socket = new Socket("lmtp", 1024)) {
+        try (var socket = new Socket(InetAddress.getAllByName("lmtp")[0], 1024)) {
             var lmtp = Dialogue.over(socket, "[0-9]{3} .*");
             lmtp.expect("220 ");
             lmtp.say("LHLO test.invalid", "250 ");
