@@ -137,4 +137,15 @@ class PipesTest {
                         .getFirst()
                         .startsWith("UNKNOWN: "));
     }
+
+    @Test
+    void anEmptyInputIsRefusedAndKeepsTheScript() {
+        addWithMail("eve");
+        text("keep;", "sieve put eve s -");
+
+        assertEquals(1, run(new byte[0], OutputStream.nullOutputStream(), "sieve put eve s -"));
+        assertEquals(
+                1, run(new byte[0], OutputStream.nullOutputStream(), "import - --account eve"));
+        assertEquals("keep;", text("", "sieve get eve s"));
+    }
 }

@@ -71,7 +71,11 @@ public final class StandardStreams {
         }
         Path copy = temporary("input");
         try (InputStream in = open(file)) {
-            Files.copy(in, copy);
+            if (Files.copy(in, copy) == 0) {
+                throw new IllegalArgumentException(
+                        file
+                                + " is empty: kubectl exec and docker exec pass input on only with -i");
+            }
         }
         return copy;
     }
