@@ -3,6 +3,10 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: culver
+  {{- if not .Values.kustomize }}
+  # Helm deletes policies before the pods have stopped, which would be open to all meanwhile.
+  annotations: {helm.sh/resource-policy: keep}
+  {{- end }}
 spec:
   podSelector: {matchLabels: {app.kubernetes.io/name: culver}}
   policyTypes: [Ingress, Egress]

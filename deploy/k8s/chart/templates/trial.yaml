@@ -64,6 +64,8 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: trial
+  # Helm deletes policies before the pods have stopped, which would be open to all meanwhile.
+  annotations: {helm.sh/resource-policy: keep}
 spec:
   podSelector: {matchLabels: {{ $labels }}}
   policyTypes: [Ingress]
