@@ -158,8 +158,19 @@ volumes:
 {{ mergeOverwrite $pod .role.pod | toYaml }}
 {{- end }}
 
+{{/* A trial has other volumes, so this cause is named before their sizes. Hooks refuse the same where nothing can be looked up. */}}
+{{- define "culver.sameKind" }}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace "search" }}
+  {{- $wasTrial := contains "\"culver-trial\"" (toJson .spec.template.spec.volumes) }}
+  {{- if ne $wasTrial $.Values.trial }}
+    {{- fail (printf "trial=%v is refused: this release runs with trial=%v" $.Values.trial $wasTrial) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
 {{/* The volumes of the StatefulSet .name. Kubernetes would refuse a change only after Helm has replaced other pods. */}}
 {{- define "culver.claim" }}
+{{- include "culver.sameKind" .root }}
 {{- with lookup "apps/v1" "StatefulSet" .root.Release.Namespace .name }}
   {{- $claim := (first .spec.volumeClaimTemplates).spec }}
   {{- if ne $claim.resources.requests.storage $.size }}

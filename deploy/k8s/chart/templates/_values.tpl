@@ -11,6 +11,9 @@
   {{- $own := mergeOverwrite (deepCopy $.Values.all) (deepCopy (get $.Values $name | default dict)) -}}
   {{- if $own.resources }}{{ $_ = unset $role "resources" }}{{ end -}}
   {{- $_ = mergeOverwrite $role $own -}}
+  {{- if and $role.maxReplicas (lt (int $role.maxReplicas) (int $role.replicas)) -}}
+    {{- fail (printf "%s.maxReplicas is %v, which is less than its %v replicas" $name $role.maxReplicas $role.replicas) -}}
+  {{- end -}}
   {{- $_ = set $role "isScaled" (and (gt (int $role.replicas) 0) (gt (int $role.maxReplicas) (int $role.replicas))) -}}
 {{- end -}}
 {{- toYaml $roles -}}

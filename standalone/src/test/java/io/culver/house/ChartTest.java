@@ -127,6 +127,7 @@ class ChartTest {
             textBlock =
                     """
                     mailbox.replica=3                     | replica
+                    mailbox.maxReplicas=2                 | mailbox.maxReplicas
                     monitoring=yes                        | monitoring
                     trial=true                            | trial=true is refused
                     config.cassandra.replication-factor=1 | replication-factor
