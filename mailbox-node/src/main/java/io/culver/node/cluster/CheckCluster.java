@@ -41,7 +41,7 @@ public record CheckCluster() implements Operation<ClusterTopic, Health> {
                     1,
                     Integer::sum);
         }
-        groups.forEach((group, count) -> out.line("running: %d %s", count, group));
+        groups.forEach((group, count) -> out.line("connected: %d %s", count, group));
         out.exitWith(health.verdict().code());
     }
 }

@@ -71,7 +71,7 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
                     MailError.UNAVAILABLE,
                     "no running Culver has the data directory "
                             + data.toAbsolutePath()
-                            + ": start one (./culver serve), or name its directory with --data");
+                            + ": start one (./culver serve), or name its directory with --data. If it is starting, try again");
         }
     }
 

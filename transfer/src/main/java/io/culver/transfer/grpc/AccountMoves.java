@@ -55,7 +55,7 @@ public final class AccountMoves {
      */
     public record Terms(boolean replaces, boolean keepsRights, boolean isByOperator) {
         public static final String REPLACE =
-                "Gives up this account as it was deleted there, even if it has later mail.";
+                "If the destination has a deleted copy of this account, erases that copy, even if it has later mail.";
         public static final String KEEP_RIGHTS =
                 "Keeps acts-for-others, and shares with groups and anyone. They then hold for the users of the new place.";
 
