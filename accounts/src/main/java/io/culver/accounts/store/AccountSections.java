@@ -149,6 +149,15 @@ public final class AccountSections {
                     Fate.ofInstallation(
                             DERIVED, Erasure.byTopic("with the record of the deletion")));
 
+    public static final Section DELETED_IN =
+            new Section(
+                    "deleted-in ID",
+                    "id of an account",
+                    "none: the same by domain; `ID` is a digest of a domain and one of 32 parts",
+                    new Bound("a domain's deleted accounts / 32", "those that were removed"),
+                    Fate.ofInstallation(
+                            DERIVED, Erasure.byTopic("with the record of the deletion")));
+
     public static final List<Section> ALL =
             List.of(
                     DOMAINS,
@@ -166,7 +175,8 @@ public final class AccountSections {
                     NAMES_IN_USE,
                     NAMES,
                     INTENTS,
-                    DELETED_AS);
+                    DELETED_AS,
+                    DELETED_IN);
 
     private AccountSections() {}
 }

@@ -5,6 +5,8 @@ import io.culver.accounts.directory.Groups;
 import io.culver.accounts.hosting.GroupAddresses;
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.Deletion;
+import io.culver.accounts.store.DeletionIndex;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
@@ -17,6 +19,8 @@ import io.culver.node.mailbox.GivenShares;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Erases what names a domain that has no accounts any more, so that its next holder inherits
@@ -28,7 +32,8 @@ public record DomainErasure(
         GroupAddresses addresses,
         Dismissals dismissals,
         GivenShares shares,
-        ListIndex groupIndex) {
+        ListIndex groupIndex,
+        DeletionIndex deletionIndex) {
     /** Of each list in a result, and of the index's page that is read. */
     private static final int NAMES = 100;
 
@@ -119,17 +124,31 @@ public record DomainErasure(
                 .isPresent();
     }
 
-    /** Reads all deletions. */
     private List<LoginName> restorable(DomainName domain) {
         List<LoginName> found = new ArrayList<>();
-        domains.directory()
-                .forEachDeletion(it -> {
+        Consumer<Deletion> visitor =
+                it -> {
                     if (found.size() < NAMES
                             && isIn(domain, it.entry())
                             && accounts.deletion().isRestorable(it)) {
                         found.add(it.entry().login());
                     }
-                });
+                };
+        if (deletionIndex.isComplete()) {
+            indexed(domain)
+                    .takeWhile(_ -> found.size() < NAMES)
+                    .forEach(it -> domains.directory().findDeletion(it).ifPresent(visitor));
+        } else {
+            domains.directory().forEachDeletion(visitor);
+        }
         return found;
+    }
+
+    private Stream<AccountId> indexed(DomainName domain) {
+        boolean isDefault =
+                domains.domainOf(new LoginName("postmaster")).equals(Optional.of(domain));
+        return Stream.concat(
+                deletionIndex.accountsIn(Optional.of(domain)),
+                isDefault ? deletionIndex.accountsIn(Optional.empty()) : Stream.empty());
     }
 }

@@ -3,6 +3,7 @@ package io.culver.node.domain;
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.hosting.SuspendedDomains;
 import io.culver.accounts.limits.DomainLimits;
+import io.culver.accounts.store.DeletionIndex;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.StoreCopy;
@@ -78,7 +79,8 @@ public record DomainTopic(
                         core.accounts().caches().addresses(),
                         access.dismissals(),
                         MailboxTopic.givenShares(core),
-                        groupIndex),
+                        groupIndex,
+                        new DeletionIndex(core.accounts().store().registry())),
                 rows,
                 access.events(),
                 new Brands(registry),

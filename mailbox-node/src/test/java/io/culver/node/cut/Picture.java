@@ -47,7 +47,7 @@ final class Picture {
                             // Indexes and counters whose readers check the row that decides. The
                             // lists below are read through them.
                             "domain-names.*|domain-index|domain-quotas|domain-changes|groups.*|addresses-of.*|names.*|domains",
-                            "deleted-as.*|site-notice|people.*|administrator-account|administrators-of.*|receiver-domains.*|receivers-of.*|domain DOMAIN"));
+                            "deleted-(as|in).*|site-notice|people.*|administrator-account|administrators-of.*|receiver-domains.*|receivers-of.*|domain DOMAIN"));
 
     private static final List<String> LISTS =
             List.of(

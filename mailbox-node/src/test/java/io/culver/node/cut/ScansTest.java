@@ -3,7 +3,10 @@ package io.culver.node.cut;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.DeletionIndex;
+import io.culver.accounts.store.Registry;
 import io.culver.model.MailException;
+import io.culver.model.Octets;
 import io.culver.node.Operations;
 import io.culver.node.api.OperationType;
 import io.grpc.StatusRuntimeException;
@@ -34,8 +37,7 @@ class ScansTest {
 
     /** They list accounts, or work on all of them. */
     private static final Pattern OF_ALL =
-            Pattern.compile(
-                    "domain (recount|remove)|objects (move|return)|site (demote|rescue|restore)");
+            Pattern.compile("domain recount|objects (move|return)|site (demote|rescue|restore)");
 
     @TempDir Path folder;
 
@@ -83,6 +85,7 @@ class ScansTest {
     private Set<String> scans(Scene scene) {
         Set<String> seen = ConcurrentHashMap.newKeySet();
         try (World world = new Cuts(scene, Stores.MEMORY, folder).prepare()) {
+            markIndexesComplete(world);
             world.onSecond =
                     (name, _, call) -> {
                         if (SCAN.matcher(name).matches()) {
@@ -92,6 +95,17 @@ class ScansTest {
                     };
             scene.operation.at(world, world.second);
             return Set.copyOf(seen);
+        }
+    }
+
+    /** As rounds do once all nodes are upgraded. */
+    private static void markIndexesComplete(World world) {
+        for (String index : List.of(DeletionIndex.COMPLETE, "group-index")) {
+            var _ =
+                    world.store
+                            .accounts()
+                            .registry()
+                            .add(new Registry.Row("store", index, Octets.wrap(new byte[] {1})));
         }
     }
 }

@@ -128,7 +128,7 @@ class AgedTablesIT {
                 new DirectoryEntry(login, accountIn(1), new PasswordHash("$none"))
                         .with(login, Set.copyOf(alias));
         assertTrue(directory.add(entry) && directory.delete(login, Instant.ofEpochSecond(9)));
-        index.remove(entry.account(), entry.names());
+        index.remove(entry);
         assertEquals(1, directory.findDeletions(alias).size());
 
         assertTrue(
@@ -143,7 +143,9 @@ class AgedTablesIT {
         index.fill(directory, () -> {});
         assertEquals(1, directory.findDeletions(alias).size());
 
+        assertEquals(List.of(entry.account()), index.accountsIn(Optional.empty()).toList());
         directory.forgetDeletion(entry.account());
+        assertEquals(0, index.accountsIn(Optional.empty()).count());
         assertEquals(0, entry.names().stream().flatMap(index::accounts).count());
     }
 }

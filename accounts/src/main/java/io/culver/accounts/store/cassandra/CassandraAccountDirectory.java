@@ -236,7 +236,7 @@ final class CassandraAccountDirectory implements AccountDirectory {
 
     @Override
     public void forgetDeletion(AccountId account) {
-        deletions.find(account).ifPresent(it -> index.remove(account, it.entry().names()));
+        deletions.find(account).ifPresent(it -> index.remove(it.entry()));
         deletions.delete(account);
     }
 
@@ -250,8 +250,7 @@ final class CassandraAccountDirectory implements AccountDirectory {
         AccountId account = deletion.entry().account();
         Optional<Deletion> before = deletions.find(account);
         index.add(deletion.entry());
-        before.ifPresent(
-                it -> index.remove(account, without(it.entry().names(), deletion.entry().names())));
+        before.ifPresent(it -> index.removeOutdated(it.entry(), deletion.entry()));
         deletions.write(deletion);
     }
 
