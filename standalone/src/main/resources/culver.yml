@@ -431,8 +431,8 @@ culver:
     name: ""
     # Where the mailbox service finds the search nodes, in the same form as `culver.mailbox.target`.
     target: 127.0.0.1:7144
-    # Whether to index the text of attached documents, such as PDF, office documents and archives. Up to two
-    # separate processes read them, each with up to 256 MiB of heap. See
+    # Whether to index the text of attached documents, such as PDF, office documents and archives. Separate
+    # processes read them, each with up to 256 MiB of heap. See
     # docs/operating/search-nodes.md#attached-documents.
     attachments: true
     # When new mail is indexed: `eager` indexes it in batches of a hundred messages, `lazy` at the account's
@@ -451,6 +451,9 @@ culver:
     copy-delay: 10m
     # How many MiB of copies one process writes per second.
     copy-mebibytes-per-second: 32
+    # How many MiB of mail one process reads per second to index outdated messages again, as after an upgrade. See
+    # docs/operating/search-nodes.md#outdated-messages.
+    renewal-mebibytes-per-second: 8
 
   oidc:
     # The issuer identifier of the OpenID provider whose access tokens are accepted, such as

@@ -1,5 +1,6 @@
 package io.culver.search;
 
+import io.culver.model.DataSize;
 import io.culver.search.copy.CopySettings;
 import io.culver.search.extract.WorkerSettings;
 import io.culver.search.index.IndexSettings;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
  *     next search
  * @param copies when indexes are copied to the mailbox service's store
  * @param name by which accounts are routed to this node; empty for its address
+ * @param renewalRate how much outdated mail is read in a second
  */
 public record SearchConfig(
         IndexSettings indexes,
@@ -23,7 +25,8 @@ public record SearchConfig(
         WorkerSettings workers,
         boolean isEager,
         CopySettings copies,
-        String name) {
+        String name,
+        DataSize renewalRate) {
     /**
      * The workers' directory. It is a subdirectory of the indexes' directory, because both contain
      * users' mail.
@@ -39,25 +42,36 @@ public record SearchConfig(
                 WorkerSettings.of(directory.resolve(SCRATCH)),
                 true,
                 CopySettings.NONE,
-                "");
+                "",
+                DataSize.ofMebibytes(8));
     }
 
     public SearchConfig withAttachments(boolean attachments) {
-        return new SearchConfig(indexes, threads, attachments, workers, isEager, copies, name);
+        return new SearchConfig(
+                indexes, threads, attachments, workers, isEager, copies, name, renewalRate);
     }
 
     public SearchConfig withCopies(CopySettings copies) {
-        return new SearchConfig(indexes, threads, attachments, workers, isEager, copies, name);
+        return new SearchConfig(
+                indexes, threads, attachments, workers, isEager, copies, name, renewalRate);
     }
 
     public SearchConfig withIndexes(IndexSettings indexes) {
-        return new SearchConfig(indexes, threads, attachments, workers, isEager, copies, name);
+        return new SearchConfig(
+                indexes, threads, attachments, workers, isEager, copies, name, renewalRate);
     }
 
     /** For a process of its own, whose disk is a cache of indexes. */
     public SearchConfig asNode(String name) {
         return new SearchConfig(
-                indexes.withEviction(), threads, attachments, workers, isEager, copies, name);
+                indexes.withEviction(),
+                threads,
+                attachments,
+                workers,
+                isEager,
+                copies,
+                name,
+                renewalRate);
     }
 
     /**
@@ -65,6 +79,18 @@ public record SearchConfig(
      */
     public SearchConfig withIndexing(int openMax, boolean isEager) {
         return new SearchConfig(
-                indexes.withOpenMax(openMax), threads, attachments, workers, isEager, copies, name);
+                indexes.withOpenMax(openMax),
+                threads,
+                attachments,
+                workers,
+                isEager,
+                copies,
+                name,
+                renewalRate);
+    }
+
+    public SearchConfig withRenewalRate(DataSize renewalRate) {
+        return new SearchConfig(
+                indexes, threads, attachments, workers, isEager, copies, name, renewalRate);
     }
 }

@@ -27,6 +27,7 @@ import io.culver.search.ingest.FollowListener;
 import io.culver.search.ingest.IndexRenewal;
 import io.culver.search.ingest.LogFollower;
 import io.culver.search.ingest.RecentReader;
+import io.culver.search.ingest.RenewalBudget;
 import io.culver.search.ingest.RenewalPass;
 import io.culver.search.ingest.RenewalSweep;
 import io.culver.search.limits.SearchLimits;
@@ -126,7 +127,8 @@ public final class SearchService implements AutoCloseable {
                                         it, feed, indexes, indexingThreads, documents, metrics),
                         copied,
                         timer,
-                        random);
+                        random,
+                        new RenewalBudget(config.renewalRate(), System::nanoTime));
         this.follower =
                 new LogFollower(
                         feed, indexes, indexingThreads, documents, metrics, andRenewing(copied));

@@ -19,6 +19,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -38,11 +39,15 @@ public final class IndexRenewal implements AutoCloseable {
     private final FollowListener listener;
     private final ScheduledExecutorService timer;
     private final Backoff backoff;
+    private final RenewalBudget budget;
     private final ExecutorService threads =
             Executors.newFixedThreadPool(
                     SearchLimits.RENEWED_AT_ONCE,
                     Thread.ofPlatform().daemon().name("renew-", 0).factory());
     private final Map<AccountId, Renewal> renewals = new ConcurrentHashMap<>();
+
+    /** The renewals that are in their first pass. */
+    private final AtomicInteger unpassed = new AtomicInteger();
 
     /**
      * @param passes begins a pass over an account's outdated messages
@@ -53,7 +58,9 @@ public final class IndexRenewal implements AutoCloseable {
             Function<AccountId, RenewalPass> passes,
             FollowListener listener,
             ScheduledExecutorService timer,
-            RandomGenerator random) {
+            RandomGenerator random,
+            RenewalBudget budget) {
+        this.budget = budget;
         this.indexes = indexes;
         this.passes = passes;
         this.listener = listener;
@@ -76,13 +83,21 @@ public final class IndexRenewal implements AutoCloseable {
 
     /**
      * As {@link #start}, and waits for a few seconds: most accounts need no more. Once these have
-     * passed for one caller, returns at once to all; likewise if the caller cancels.
+     * passed for one caller, returns at once to all; likewise if the caller cancels, or if other
+     * accounts are ahead in the queue.
+     *
+     * @return whether the renewal has ended
      */
-    public void awaitBriefly(AccountId account, Cancellation caller) {
+    public boolean awaitBriefly(AccountId account, Cancellation caller) {
+        Optional<Renewal> renewal = renewal(account);
+        if (renewal.isEmpty()) {
+            return true;
+        }
         try {
-            renewal(account).ifPresent(it -> caller.await(it.awaited()));
+            return unpassed.get() <= SearchLimits.RENEWED_AT_ONCE
+                    && caller.await(renewal.get().awaited());
         } catch (CancelledException _) {
-            // The search reports it.
+            return false; // the search reports it
         }
     }
 
@@ -96,6 +111,8 @@ public final class IndexRenewal implements AutoCloseable {
         var renewal = new Renewal(account);
         known = renewals.putIfAbsent(account, renewal);
         if (known == null) {
+            unpassed.incrementAndGet();
+            var _ = renewal.passed.thenRun(unpassed::decrementAndGet);
             renewal.submit();
         }
         return Optional.of(known == null ? renewal : known);
@@ -144,11 +161,14 @@ public final class IndexRenewal implements AutoCloseable {
 
         private void step() {
             try {
-                if (pass.step()) {
+                budget.await();
+                if (pass.step(budget)) {
                     submit();
                 } else {
                     endPass(pass.isComplete());
                 }
+            } catch (InterruptedException _) {
+                end(); // the service is stopping
             } catch (IOException | RuntimeException | Error e) {
                 boolean isOver =
                         threads.isShutdown()

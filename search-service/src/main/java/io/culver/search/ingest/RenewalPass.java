@@ -72,13 +72,17 @@ public final class RenewalPass {
      * Indexes the next messages. False if there are none, or if the index is gone or was not
      * compared with the account's log: its next use starts another pass.
      */
-    boolean step() throws IOException {
+    boolean step(RenewalBudget budget) throws IOException {
+        if (!indexes.isHere(account)) {
+            return false; // it has left the disk, and is not worth a download
+        }
+
         try (OpenIndexes.Lease lease = indexes.tryBorrow(account).orElse(null)) {
             if (lease == null || !lease.isTrusted()) {
                 return false;
             }
             try {
-                return step(lease);
+                return step(lease, budget);
             } catch (UncheckedIOException e) {
                 lease.discardIfDamaged(Objects.requireNonNull(e.getCause()));
                 throw e;
@@ -86,14 +90,17 @@ public final class RenewalPass {
         }
     }
 
-    private boolean step(OpenIndexes.Lease lease) {
+    private boolean step(OpenIndexes.Lease lease, RenewalBudget budget) {
         AccountIndex index = lease.index();
         List<EmailId> next = next(run(index::outdated).getReverseLongIterator());
         for (int from = 0; from < next.size() && !lease.isDiscarded(); ) {
             int end = Math.min(from + SearchLimits.BATCH_MESSAGES, next.size());
-            renew(next.subList(from, end).reversed(), index);
+            renew(next.subList(from, end).reversed(), index, budget);
             reached = next.get(end - 1).value();
             from = end;
+            if (budget.debt().isPositive()) {
+                break; // to wait without the lease
+            }
         }
         return !next.isEmpty();
     }
@@ -109,12 +116,14 @@ public final class RenewalPass {
         return next;
     }
 
-    private void renew(List<EmailId> emails, AccountIndex index) {
+    private void renew(List<EmailId> emails, AccountIndex index, RenewalBudget budget) {
         Set<EmailId> deleted = new HashSet<>(emails);
         contents.read(
                 emails,
                 batch -> {
                     batch.forEach(mail -> deleted.remove(mail.email()));
+                    batch.forEach(mail ->
+                            budget.count(mail.meta().map(it -> it.size().octets()).orElse(0L)));
                     int whole = run(() -> replace(batch, index));
                     renewed += whole;
                     isComplete &= whole == batch.size();

@@ -21,7 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.store.AlreadyClosedException;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
@@ -35,17 +35,18 @@ public final class FindMessages {
     private final LuceneThreads threads;
     private final RecentReader recent;
     private final LogFollower follower;
-    private final BiConsumer<AccountId, Cancellation> renewal;
+    private final BiPredicate<AccountId, Cancellation> renewal;
 
     /**
-     * @param renewal has the outdated messages of an open index renewed, and may wait for that
+     * @param renewal has the outdated messages of an open index renewed, may wait for that, and
+     *     says whether it is done
      */
     public FindMessages(
             OpenIndexes indexes,
             LuceneThreads threads,
             RecentReader recent,
             LogFollower follower,
-            BiConsumer<AccountId, Cancellation> renewal) {
+            BiPredicate<AccountId, Cancellation> renewal) {
         this.renewal = renewal;
         this.indexes = indexes;
         this.threads = threads;
@@ -126,13 +127,12 @@ public final class FindMessages {
     private Optional<Found> searchRenewed(
             AccountId account, List<TextQuery> queries, ModSeq minSeq, Cancellation caller) {
         boolean wasOpen = indexes.isOpen(account);
-        renewal.accept(account, caller);
+        var _ = renewal.test(account, caller);
         Optional<Found> found = search(account, queries, minSeq, caller);
         if (wasOpen || found.isEmpty() || !indexes.isOutdated(account)) {
             return found;
         }
-        renewal.accept(account, caller);
-        return search(account, queries, minSeq, caller);
+        return renewal.test(account, caller) ? search(account, queries, minSeq, caller) : found;
     }
 
     private Optional<Found> search(

@@ -47,7 +47,7 @@ final class SearchNode implements AutoCloseable {
                 new LogFollower(
                         feed, indexes, threads, DocumentReader.NONE, metrics, scheduler::indexed);
         recent = new RecentReader(feed, indexes, follower, DocumentReader.NONE, metrics);
-        messages = new FindMessages(indexes, threads, recent, follower, (_, _) -> {});
+        messages = new FindMessages(indexes, threads, recent, follower, (_, _) -> true);
     }
 
     /** Indexes all mail first, so that copies contain it. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mime.text.MailText;
 import io.culver.model.AccountId;
+import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
@@ -77,7 +78,8 @@ class IndexRenewalTest {
                         it -> new RenewalPass(it, feed, indexes, threads, this::read, metrics),
                         (_, count) -> renewed.addAndGet(count),
                         timer,
-                        new Random(1));
+                        new Random(1),
+                        new RenewalBudget(DataSize.ofMebibytes(8), System::nanoTime));
         follower =
                 new LogFollower(
                         feed,
@@ -139,7 +141,7 @@ class IndexRenewalTest {
     void searchesFindWhatTheyFoundBeforeWhileTheRenewalRuns() throws IOException {
         indexAsEarlier(2);
         feed.setStuckAfter(0);
-        messages = new FindMessages(indexes, threads, recent, follower, (_, _) -> {});
+        messages = new FindMessages(indexes, threads, recent, follower, (_, _) -> true);
         follower.start(ANNE).join();
         eventually(feed::isStuck);
 

@@ -51,7 +51,7 @@ class FindMessagesTest {
         follower =
                 new LogFollower(feed, indexes, threads, DocumentReader.NONE, metrics, (_, _) -> {});
         recent = new RecentReader(feed, indexes, follower, DocumentReader.NONE, metrics);
-        messages = new FindMessages(indexes, threads, recent, follower, (_, _) -> {});
+        messages = new FindMessages(indexes, threads, recent, follower, (_, _) -> true);
     }
 
     @AfterEach

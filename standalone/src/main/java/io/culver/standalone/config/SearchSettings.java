@@ -17,4 +17,6 @@ public record SearchSettings(
         @Property(name = "culver.search.copies") String copies,
         @Property(name = "culver.search.copy-messages") int copyMessages,
         @Property(name = "culver.search.copy-delay") Duration copyDelay,
-        @Property(name = "culver.search.copy-mebibytes-per-second") int copyMebibytesPerSecond) {}
+        @Property(name = "culver.search.copy-mebibytes-per-second") int copyMebibytesPerSecond,
+        @Property(name = "culver.search.renewal-mebibytes-per-second")
+                int renewalMebibytesPerSecond) {}

@@ -71,6 +71,13 @@ final class SearchRole {
         SearchSettings search = settings.search();
         return SearchConfig.of(process.data().resolve("search"))
                 .withAttachments(search.attachments())
+                .withRenewalRate(
+                        DataSize.ofMebibytes(
+                                NumberRange.between(
+                                        1,
+                                        10_000,
+                                        "culver.search.renewal-mebibytes-per-second",
+                                        search.renewalMebibytesPerSecond())))
                 .withIndexing(
                         NumberRange.between(
                                 1,
