@@ -28,6 +28,7 @@ final class AttachmentReader {
     private final AccountId account;
     private final DocumentReader documents;
     private final AttachmentMetrics metrics;
+    private volatile boolean hasParsed;
 
     AttachmentReader(
             AccountFeed feed,
@@ -49,6 +50,11 @@ final class AttachmentReader {
         var reading = new Reading(email, meta.sha256());
         AttachedDocuments.of(meta.structure()).forEach(reading::read);
         return new Texts(reading.texts, new SkippedDocuments(reading.skipped, reading.reasons));
+    }
+
+    /** Whether a worker has been given a document. */
+    boolean hasParsed() {
+        return hasParsed;
     }
 
     /** The documents of a message that is damaged in the store. */
@@ -118,7 +124,11 @@ final class AttachmentReader {
                     || used.compareTo(SearchLimits.ATTACHMENT_TIME_PER_MESSAGE) >= 0) {
                 return DocumentText.skipped(SkipReason.MESSAGE);
             }
-            return documents.read(document(leaf, encoding.get()));
+            DocumentText text = documents.read(document(leaf, encoding.get()));
+            if (!text.skipped().equals(Optional.of(SkipReason.OFF))) {
+                hasParsed = true;
+            }
+            return text;
         }
 
         private Document document(BodyPart.Leaf leaf, TransferEncoding encoding) {

@@ -174,7 +174,9 @@ public final class RecentReader implements AutoCloseable {
         }
         index.setRecent(recent);
         // Before queries have to wait for it; and only indexed messages are ever read again.
+        // Recent texts are lost when the index closes, and documents take long to parse.
         if (isLarge(added, recent)
+                || attachments.hasParsed()
                 || read.stream().anyMatch(it -> SkippedDocuments.isPassing(it.skipped()))) {
             var _ = follower.start(account);
         }
