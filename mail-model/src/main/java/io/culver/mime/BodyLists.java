@@ -36,10 +36,6 @@ public record BodyLists(List<BodyPart> text, List<BodyPart> html, List<BodyPart>
                 : List.of(part);
     }
 
-    public boolean hasAttachment() {
-        return attachments.stream().anyMatch(it -> !hasDisposition(it, "inline"));
-    }
-
     /**
      * Within a branch of an alternative, the first text decides to which list the following parts
      * belong.
@@ -89,7 +85,7 @@ public record BodyLists(List<BodyPart> text, List<BodyPart> html, List<BodyPart>
     }
 
     private static boolean isDisplayed(BodyPart part, boolean isFirst, String subtype) {
-        return !hasDisposition(part, "attachment")
+        return !Attachments.hasDisposition(part.fields(), "attachment")
                 && (isFirst
                         || (!subtype.equalsIgnoreCase("related")
                                 && (isMedia(part)
@@ -98,12 +94,5 @@ public record BodyLists(List<BodyPart> text, List<BodyPart> html, List<BodyPart>
 
     private static boolean isMedia(BodyPart part) {
         return MEDIA.contains(part.fields().type().octets().toLowerCase(Locale.ROOT));
-    }
-
-    private static boolean hasDisposition(BodyPart part, String type) {
-        return part.fields()
-                .disposition()
-                .filter(it -> it.type().octets().equalsIgnoreCase(type))
-                .isPresent();
     }
 }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.RequestRooms;
+import io.culver.mime.Attachments;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.ObjectIds;
 import java.time.Instant;
@@ -81,7 +82,7 @@ public final class EmailProperties {
             case "receivedAt" ->
                     stored(it -> TextNode.valueOf(Instant.ofEpochSecond(it.received()).toString()));
             case "preview" -> it -> Ijson.text(Optional.of(it.preview()));
-            case "hasAttachment" -> it -> BooleanNode.valueOf(it.lists().hasAttachment());
+            case "hasAttachment" -> it -> BooleanNode.valueOf(Attachments.areIn(it.structure()));
             case "bodyStructure" -> it -> parts.of(it, it.structure());
             case "textBody" -> it -> parts.of(it, it.lists().text());
             case "htmlBody" -> it -> parts.of(it, it.lists().html());

@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.mailbox.contents.DescribeContents;
 import io.culver.mailbox.email.EmailView;
 import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mime.BodyLists;
+import io.culver.mime.Attachments;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.Lives;
@@ -58,8 +58,7 @@ final class EmailAttachments {
                                 (email, meta) -> {
                                     if (meta.parts(STRUCTURE)
                                             .structure()
-                                            .map(BodyLists::of)
-                                            .filter(BodyLists::hasAttachment)
+                                            .filter(Attachments::areIn)
                                             .isPresent()) {
                                         known.having.addLong(email.value());
                                     }
