@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * <p>This goes further than RFC 9051 §6.4.4 requires: {@code STRASSE} matches {@code straße},
  * {@code ﬁ} matches {@code fi}, full-width letters match ASCII ones, all forms of sigma and of the
- * Turkish i match, and typographic apostrophes match ASCII ones.
+ * Turkish i match, and typographic apostrophes and hyphens match ASCII ones.
  *
  * <p>A search for substrings may compare folded texts: a part of a text is folded as it is within
  * the whole text, unless it is cut between characters that combine.
@@ -45,16 +45,18 @@ public final class CaseFolding {
     }
 
     /**
-     * Folds a searched text for what earlier versions indexed: they kept invisible characters, and
-     * both forms of some Japanese signs.
+     * Folds a searched text for what earlier versions indexed: they kept invisible characters,
+     * typographic hyphens, and both forms of some Japanese signs.
      */
     public static String foldAsEarlier(String text) {
         var folded = new StringBuilder();
         int start = 0;
         for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
             int c = text.codePointAt(at);
-            if (FoldedCharacters.isInvisible(c) || FoldedCharacters.isJisSign(c)) {
-                folded.append(fold(text.substring(start, at))).appendCodePoint(c);
+            boolean isHyphen = FoldedCharacters.isHyphen(c);
+            if (isHyphen || FoldedCharacters.isInvisible(c) || FoldedCharacters.isJisSign(c)) {
+                folded.append(fold(text.substring(start, at)))
+                        .appendCodePoint(isHyphen ? '\u2010' : c);
                 start = at + Character.charCount(c);
             }
         }

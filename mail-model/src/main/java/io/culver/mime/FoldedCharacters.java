@@ -85,6 +85,8 @@ final class FoldedCharacters {
     private static int lowerCase(int c) {
         if (c == '\u2019') {
             return '\'';
+        } else if (isHyphen(c)) {
+            return '-';
         } else if (isJisSign(c)) {
             return JIS_SIGNS_FOLDED.charAt(JIS_SIGNS.indexOf(c));
         }
@@ -95,6 +97,11 @@ final class FoldedCharacters {
 
     static String normalized(CharSequence text) {
         return Normalizer.normalize(text, Normalizer.Form.NFKC);
+    }
+
+    /** The typographic hyphen, and the one that does not break. */
+    static boolean isHyphen(int c) {
+        return c == '\u2010' || c == '\u2011';
     }
 
     static boolean isJisSign(int c) {

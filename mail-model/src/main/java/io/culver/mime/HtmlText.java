@@ -3,9 +3,6 @@ package io.culver.mime;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -24,13 +21,8 @@ public final class HtmlText {
     private static final int NAME_MAX = 32;
     private static final int BLOCK = 1024;
 
-    /** The longest link that is kept. */
-    private static final int LINK_MAX = 2048;
-
-    private static final int LINKS_MAX = MimeLimits.HTML_TEXT_MAX / 4;
-
-    /** Links are shorter once their entities are resolved. */
-    private static final int WRITTEN_LINKS_MAX = 2 * LINKS_MAX;
+    /** Enough for a preview after the padding of a newsletter. */
+    private static final int PREVIEW_MAX = 4096;
 
     private static final Set<String> NO_TEXT = Set.of("script", "style", "title");
 
@@ -42,24 +34,20 @@ public final class HtmlText {
                     "strike", "strong", "sub", "sup", "tt", "u", "var", "wbr", "nobr", "time",
                     "data", "label");
 
-    private static final Set<String> LINKING = Set.of("a", "area");
-
-    /** Links that are not worth searching: within the document, to its parts, and scripts. */
-    private static final List<String> NO_LINKS = List.of("#", "cid:", "data:", "javascript:");
-
     private final Reader in;
-    private final boolean isWithLinks;
+    private final TextUse use;
 
     /** Whether the input is the value of an attribute, and not a document. */
     private final boolean isAttribute;
 
-    /** The name that is being read. */
+    /** The name or value that is being read. */
     private final StringBuilder word = new StringBuilder();
 
-    /** The targets of links, as written. */
-    private final Set<String> links = new LinkedHashSet<>();
+    private final HtmlAttributes attributes;
 
-    private int linksLength;
+    /** The open quotations of a preview. */
+    private int quotations;
+
     private final StringBuilder text = new StringBuilder();
     private final char[] block;
     private int at;
@@ -69,69 +57,41 @@ public final class HtmlText {
     /** White space to append before the next character; 0 if none. */
     private char gap;
 
-    private HtmlText(Reader in, boolean isWithLinks) {
+    private HtmlText(Reader in, TextUse use, boolean isAttribute, int blockSize) {
         this.in = in;
-        this.isWithLinks = isWithLinks;
-        this.isAttribute = false;
-        this.block = new char[BLOCK];
+        this.use = use;
+        this.isAttribute = isAttribute;
+        this.attributes = new HtmlAttributes(use);
+        this.block = new char[blockSize];
     }
 
-    private HtmlText(String attribute) {
-        this.in = new StringReader(attribute);
-        this.isWithLinks = false;
-        this.isAttribute = true;
-        this.block = new char[attribute.length()];
+    /** Extracts the text up to the limit, followed by that of {@link HtmlAttributes}. */
+    public static String of(Reader html, TextUse use) throws IOException {
+        var document = new HtmlText(html, use, false, BLOCK);
+        document.readText();
+        document.attributes.appendTo(document.text);
+        return document.text.toString();
     }
 
-    /** Extracts the text, up to the limit. */
-    static String of(Reader html) throws IOException {
-        return new HtmlText(html, false).read();
-    }
-
-    /** Extracts the text, followed by the targets of its links, each once and on its own line. */
-    public static String withLinks(Reader html) throws IOException {
-        return new HtmlText(html, true).read();
-    }
-
-    private String read() throws IOException {
-        readText();
-        addLinks();
-        return text.toString();
-    }
-
-    /**
-     * Appends the targets of links, each once. Their entities are resolved here and not while the
-     * text is read, as Java takes many times as long to compile a method that contains itself.
-     */
-    private void addLinks() throws IOException {
-        Set<String> added = new HashSet<>();
-        int left = LINKS_MAX;
-        for (String written : links) {
-            String link = new HtmlText(written).read();
-            if (isWorthSearching(link) && link.length() <= left && added.add(link)) {
-                left -= link.length();
-                if (text.length() + link.length() < MimeLimits.HTML_TEXT_MAX) {
-                    text.append(text.isEmpty() ? "" : "\n").append(link);
-                }
-            }
-        }
-    }
-
-    private static boolean isWorthSearching(String link) {
-        for (String other : NO_LINKS) {
-            if (link.regionMatches(true, 0, other, 0, other.length())) {
-                return false;
-            }
-        }
-        return !link.isEmpty();
+    /** Resolves the character references of a text without tags. */
+    static String ofAttribute(String written) throws IOException {
+        var value =
+                new HtmlText(
+                        new StringReader(written),
+                        TextUse.FILTER,
+                        true,
+                        Math.min(written.length(), BLOCK));
+        value.readText();
+        return value.text.toString();
     }
 
     private void readText() throws IOException {
-        while (text.length() < MimeLimits.HTML_TEXT_MAX) {
+        int most = use == TextUse.PREVIEW ? PREVIEW_MAX : MimeLimits.HTML_TEXT_MAX;
+        while (text.length() < most) {
             int c = next();
             if (c == END) {
                 break;
-            } else if (c == '<') {
+            } else if (c == '<' && !isAttribute) {
                 markup();
             } else if (c == '&') {
                 entity();
@@ -150,37 +110,54 @@ public final class HtmlText {
         } else if (c == '/') {
             pushedBack = next();
             if (isLetter(pushedBack)) {
-                tag();
+                endTag();
             } else {
                 skipTo('>');
             }
         } else if (isLetter(c)) {
             pushedBack = c;
-            String name = tag();
-            if (NO_TEXT.contains(name)) {
-                skipContent(name);
-            }
+            startTag();
         } else {
             append('<');
             pushedBack = c;
         }
     }
 
-    /** Reads a tag from its name to its {@code >}, and returns the name. */
-    private String tag() throws IOException {
+    private void startTag() throws IOException {
         String name = name();
-        if (isWithLinks && LINKING.contains(name)) {
-            int c = next();
-            while (c != END && c != '>') {
-                c = isSpace(c) ? next() : attribute(c);
-            }
-        } else {
-            skipAttributes();
+        boolean isEmpty = restOfTag(name);
+        if (NO_TEXT.contains(name) && !isEmpty) {
+            skipContent(name);
+        } else if (use == TextUse.PREVIEW && name.equals("blockquote")) {
+            append('>');
+            quotations++;
         }
+    }
+
+    private void endTag() throws IOException {
+        String name = name();
+        restOfTag(name);
+        if (quotations > 0 && name.equals("blockquote")) {
+            quotations--;
+        }
+    }
+
+    /** Reads a tag after its name. True if it closes itself. */
+    private boolean restOfTag(String name) throws IOException {
         if (!INLINE.contains(name)) {
             gap = '\n';
         }
-        return name;
+        if (use == TextUse.FILTER) {
+            skipAttributes();
+            return false;
+        }
+        int last = 0;
+        int c = next();
+        while (c != END && c != '>') {
+            last = c;
+            c = isSpace(c) || c == '/' ? next() : attribute(name, c);
+        }
+        return last == '/';
     }
 
     /** Skips the rest of a tag. A quote only counts at the beginning of a value. */
@@ -197,15 +174,15 @@ public final class HtmlText {
     }
 
     /**
-     * Reads an attribute of a link and returns the character after it.
+     * Reads an attribute and returns the character after it.
      *
      * @param first the first character of the attribute
      */
-    private int attribute(int first) throws IOException {
-        var name = new StringBuilder();
+    private int attribute(String tag, int first) throws IOException {
+        word.setLength(0);
         int c = first;
         do {
-            keep(name, c, NAME_MAX);
+            keep(word, Character.toLowerCase(c), NAME_MAX);
             c = next();
         } while (c != END && c != '>' && c != '=' && !isSpace(c));
         while (isSpace(c)) {
@@ -217,11 +194,14 @@ public final class HtmlText {
         do {
             c = next();
         } while (isSpace(c));
-        var value = new StringBuilder();
-        c = value(c, value);
-        if (name.toString().equalsIgnoreCase("href")) {
-            link(value.toString());
+        Optional<HtmlAttributes.Values> wanted = attributes.of(tag, word);
+        if (wanted.isEmpty() && (c == '"' || c == '\'')) {
+            skipTo((char) c);
+            return next();
         }
+        word.setLength(0);
+        c = value(c, word);
+        wanted.ifPresent(it -> it.add(word.toString()));
         return c;
     }
 
@@ -234,23 +214,17 @@ public final class HtmlText {
         int c = first;
         if (c != '"' && c != '\'') {
             while (c != END && c != '>' && !isSpace(c)) {
-                keep(value, c, LINK_MAX);
+                keep(value, c, HtmlAttributes.VALUE_MAX);
                 c = next();
             }
             return c;
         }
         c = next();
         while (c != END && c != first) {
-            keep(value, c, LINK_MAX);
+            keep(value, c, HtmlAttributes.VALUE_MAX);
             c = next();
         }
         return next();
-    }
-
-    private void link(String value) {
-        if (linksLength + value.length() <= WRITTEN_LINKS_MAX && links.add(value)) {
-            linksLength += value.length();
-        }
     }
 
     private static void keep(StringBuilder kept, int c, int max) {
@@ -358,6 +332,9 @@ public final class HtmlText {
     }
 
     private void append(int codePoint) {
+        if (quotations > 0) {
+            return;
+        }
         if (isSpace(codePoint)) {
             gap = gap == '\n' ? '\n' : ' ';
             return;
@@ -372,6 +349,11 @@ public final class HtmlText {
     private boolean skipTo(char last) throws IOException {
         int c = next();
         while (c != END && c != last) {
+            int i = at; // most of a newsletter is styles, which are skipped here
+            while (i < end && block[i] != last) {
+                i++;
+            }
+            at = i;
             c = next();
         }
         return c != END;

@@ -30,7 +30,10 @@ public final class MessageText {
     private final MessageInput in;
     private final Sink sink;
 
-    private MessageText(InputStream message, Sink sink) {
+    private final TextUse use;
+
+    private MessageText(InputStream message, TextUse use, Sink sink) {
+        this.use = use;
         this.in = new MessageInput(message);
         this.sink = sink;
     }
@@ -41,7 +44,12 @@ public final class MessageText {
      * @param structure the result of {@link MessageReader} for the same octets
      */
     public static void read(BodyPart structure, InputStream message, Sink sink) throws IOException {
-        new MessageText(message, sink).read(structure);
+        read(structure, message, TextUse.SEARCH, sink);
+    }
+
+    public static void read(BodyPart structure, InputStream message, TextUse use, Sink sink)
+            throws IOException {
+        new MessageText(message, use, sink).read(structure);
     }
 
     private void read(BodyPart message) throws IOException {
@@ -72,7 +80,7 @@ public final class MessageText {
     }
 
     private void text(BodyPart.Leaf leaf) throws IOException {
-        Optional<Reader> text = PartText.withLinks(leaf.fields(), in.span(leaf.body()));
+        Optional<Reader> text = PartText.of(leaf.fields(), in.span(leaf.body()), use);
         if (text.isPresent()) {
             sink.text(text.get());
         }

@@ -20,7 +20,7 @@ public final class PartText {
      * @param body the part's octets as they are in the message
      */
     public static Optional<Reader> of(BodyFields fields, InputStream body) throws IOException {
-        return of(fields, body, HtmlText::of);
+        return of(fields, body, TextUse.FILTER);
     }
 
     /**
@@ -43,17 +43,20 @@ public final class PartText {
         return isMarkup ? MarkupCharset.reader(octets, charset) : Charsets.reader(octets, charset);
     }
 
-    /** Returns the text of a part; of HTML also the targets of its links. */
-    static Optional<Reader> withLinks(BodyFields fields, InputStream body) throws IOException {
-        return of(fields, body, HtmlText::withLinks);
-    }
-
-    private static Optional<Reader> of(BodyFields fields, InputStream body, Html html)
+    /** As {@link #of(BodyFields, InputStream)}, for any use. */
+    public static Optional<Reader> of(BodyFields fields, InputStream body, TextUse use)
             throws IOException {
         boolean isText = fields.type().octets().equalsIgnoreCase("text");
         Optional<Reader> written = isText ? asWritten(fields, body) : Optional.empty();
-        if (written.isPresent() && fields.is("text", "html")) {
-            return Optional.of(new StringReader(html.textOf(written.get())));
+        if (written.isEmpty()) {
+            return written;
+        }
+        if (fields.is("text", "html")) {
+            return Optional.of(new StringReader(HtmlText.of(written.get(), use)));
+        }
+        Optional<Markup> markup = use == TextUse.FILTER ? Optional.empty() : Markup.of(fields);
+        if (markup.isPresent()) {
+            return Optional.of(new StringReader(markup.get().textOf(written.get(), use)));
         }
         if (fields.is("text", "plain") && has(fields, "format", "flowed")) {
             return written.map(text -> new FlowedReader(text, has(fields, "delsp", "yes")));
@@ -65,10 +68,5 @@ public final class PartText {
         return fields.parameter(parameter)
                 .filter(it -> it.octets().equalsIgnoreCase(value))
                 .isPresent();
-    }
-
-    /** Converts HTML to plain text. */
-    private interface Html {
-        String textOf(Reader html) throws IOException;
     }
 }

@@ -87,6 +87,10 @@ public final class UnicodeCasemap {
      * either, which the indexes of earlier versions contain.
      */
     public static String indexedPart(String searched) {
+        if (searched.chars().allMatch(c -> c < 0x80) && LinkTokens.forms(searched).size() > 1) {
+            return searched; // a token is found only with its last letter
+        }
+
         var decomposed = new StringBuilder();
         // By character: sorting a long sequence of marks takes quadratic time.
         searched.codePoints()

@@ -41,7 +41,8 @@ class HtmlTextTest {
                     """)
     void keepsOnlyTheText(String html, String text) throws IOException {
         assertEquals(
-                text == null ? "" : text, HtmlText.of(new StringReader(html)).replace('\n', '/'));
+                text == null ? "" : text,
+                HtmlText.of(new StringReader(html), TextUse.FILTER).replace('\n', '/'));
     }
 
     @ParameterizedTest
@@ -61,7 +62,7 @@ class HtmlTextTest {
                     <a =href=no / href>a<a href=>b<p href="no">c       | ab/c
                     """)
     void keepsTargetsOfLinks(String html, String text) throws IOException {
-        assertEquals(text, HtmlText.withLinks(new StringReader(html)).replace('\n', '/'));
+        assertEquals(text, HtmlText.of(new StringReader(html), TextUse.SEARCH).replace('\n', '/'));
     }
 
     @Test
@@ -70,7 +71,7 @@ class HtmlTextTest {
         for (int i = 0; i < 200_000; i++) {
             html.append("<a href=\"http://example.com/").append(i).append("\">");
         }
-        int length = HtmlText.withLinks(new StringReader(html.toString())).length();
+        int length = HtmlText.of(new StringReader(html.toString()), TextUse.SEARCH).length();
         assertTrue(length > 200_000 && length < MimeLimits.HTML_TEXT_MAX / 2, "" + length);
     }
 
@@ -78,14 +79,15 @@ class HtmlTextTest {
     void acceptsUnlimitedNesting() throws IOException {
         String html = "<div>".repeat(500_000) + "deep" + "&lt;".repeat(500_000);
         long start = System.nanoTime();
-        assertTrue(HtmlText.of(new StringReader(html)).startsWith("deep<<"));
+        assertTrue(HtmlText.of(new StringReader(html), TextUse.FILTER).startsWith("deep<<"));
         assertTrue(System.nanoTime() - start < 5_000_000_000L);
     }
 
     @Test
     void stopsAtTheLimit() throws IOException {
         int max = MimeLimits.HTML_TEXT_MAX;
-        assertEquals(max, HtmlText.of(new StringReader("x".repeat(max))).length());
-        assertEquals(max, HtmlText.of(new StringReader("x".repeat(max + 1))).length());
+        assertEquals(max, HtmlText.of(new StringReader("x".repeat(max)), TextUse.FILTER).length());
+        assertEquals(
+                max, HtmlText.of(new StringReader("x".repeat(max + 1)), TextUse.FILTER).length());
     }
 }

@@ -1,6 +1,7 @@
 package io.culver.mime.text;
 
 import io.culver.mime.CaseFolding;
+import io.culver.mime.LinkTokens;
 import io.culver.mime.UnicodeCasemap;
 import io.culver.model.SearchCriteria;
 import java.util.List;
@@ -58,7 +59,11 @@ public final class FoldedMail {
     }
 
     private boolean isInBody(String text) {
-        return text.isEmpty() || body.stream().anyMatch(it -> it.contains(text));
+        return text.isEmpty() || LinkTokens.forms(text).stream().anyMatch(this::isInAnyPart);
+    }
+
+    private boolean isInAnyPart(String text) {
+        return body.stream().anyMatch(it -> it.contains(text));
     }
 
     private record Field(Text name, Text value) {

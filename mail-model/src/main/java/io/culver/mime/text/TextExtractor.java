@@ -4,6 +4,7 @@ import io.culver.mime.HeaderBlock;
 import io.culver.mime.HeaderField;
 import io.culver.mime.MessageText;
 import io.culver.mime.MimeLimits;
+import io.culver.mime.TextUse;
 import io.culver.model.BodyFields;
 import io.culver.model.BodyPart;
 import io.culver.model.EmailId;
@@ -42,9 +43,24 @@ public final class TextExtractor implements MessageText.Sink {
             InputStream message,
             List<String> attached,
             int skipped) {
+        return extract(email, meta, message, attached, skipped, TextUse.SEARCH);
+    }
+
+    /** The text in which a legal hold finds each substring. */
+    public static MailText asEvidence(EmailId email, MessageMeta meta, InputStream message) {
+        return extract(email, meta, message, List.of(), 0, TextUse.EVIDENCE);
+    }
+
+    private static MailText extract(
+            EmailId email,
+            MessageMeta meta,
+            InputStream message,
+            List<String> attached,
+            int skipped,
+            TextUse use) {
         var extractor = new TextExtractor();
         try {
-            MessageText.read(meta.structure(), message, extractor);
+            MessageText.read(meta.structure(), message, use, extractor);
         } catch (IOException e) {
             throw new UncheckedIOException(e); // memory has no I/O errors
         }

@@ -26,7 +26,7 @@ public final class IndexFields {
      * Increase this when a change to decoding or case folding alters the indexed text. Messages
      * indexed by an earlier version stay searchable while they are indexed again.
      */
-    static final long DECODER_VERSION = 1;
+    static final long DECODER_VERSION = 2;
 
     /** Doc values: the {@link #DECODER_VERSION} that indexed the message; absent means 0. */
     static final String DECODER = "decoder";

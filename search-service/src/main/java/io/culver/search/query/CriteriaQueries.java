@@ -1,6 +1,7 @@
 package io.culver.search.query;
 
 import io.culver.mime.CaseFolding;
+import io.culver.mime.LinkTokens;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.SearchCriteria;
@@ -105,7 +106,14 @@ public final class CriteriaQueries {
     }
 
     private Query body(String text) {
-        return text.isEmpty() ? MatchAllDocsQuery.INSTANCE : new BodyQuery(text, timeout);
+        if (text.isEmpty()) {
+            return MatchAllDocsQuery.INSTANCE;
+        }
+        List<Query> forms =
+                LinkTokens.forms(text).stream()
+                        .<Query>map(it -> new BodyQuery(it, timeout))
+                        .toList();
+        return forms.size() == 1 ? forms.getFirst() : anyOf(forms);
     }
 
     private Query text(String text) {

@@ -35,7 +35,7 @@ record StoredMessage(EmailId email, MessageMeta meta, BlobReader reader) {
     }
 
     private MailText extract(List<SparseMessage.Piece> pieces) {
-        return TextExtractor.extract(email, meta, new SparseMessage(pieces), List.of(), 0);
+        return TextExtractor.asEvidence(email, meta, new SparseMessage(pieces));
     }
 
     private SparseMessage.Piece piece(Span span) {

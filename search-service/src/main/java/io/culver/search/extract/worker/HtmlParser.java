@@ -1,6 +1,7 @@
 package io.culver.search.extract.worker;
 
 import io.culver.mime.HtmlText;
+import io.culver.mime.TextUse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Set;
@@ -34,7 +35,7 @@ final class HtmlParser implements Parser {
         var text = new XHTMLContentHandler(handler, metadata);
         text.startDocument();
         try (var reader = new AutoDetectReader(html, metadata, new ServiceLoader())) {
-            text.characters(HtmlText.withLinks(reader));
+            text.characters(HtmlText.of(reader, TextUse.SEARCH));
         }
         text.endDocument();
     }

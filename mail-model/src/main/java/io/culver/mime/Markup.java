@@ -1,0 +1,82 @@
+package io.culver.mime;
+
+import io.culver.model.BodyFields;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The kinds of text parts, other than HTML, that are not shown as they are written. */
+enum Markup {
+    CARD,
+    /** The alternatives for AMP and for watches. */
+    OTHER_HTML,
+    /** RFC 1896 */
+    ENRICHED,
+    XML,
+    /** Style sheets of the message, and RTF, which is read as a document. */
+    NO_TEXT;
+
+    private static final Pattern COMMAND =
+            Pattern.compile("<(<)|<param>[^<]*+|</?[\\w-]{1,60}+>", Pattern.CASE_INSENSITIVE);
+    private static final Pattern TAG = Pattern.compile("<[^<>]*+>");
+
+    /** Data files have much of their content in attributes. */
+    private static final Pattern ATTRIBUTE =
+            Pattern.compile("\\s(?!xml|xsi:)[\\w:.-]++=(?:\"([^\"]*+)|'([^']*+))");
+
+    static Optional<Markup> of(BodyFields text) {
+        return switch (text.subtype().octets().toLowerCase(Locale.ROOT)) {
+            case "calendar", "x-vcalendar", "vcard", "x-vcard", "directory" -> Optional.of(CARD);
+            case "enriched", "richtext" -> Optional.of(ENRICHED);
+            case "x-amp-html", "watch-html", "xhtml" -> Optional.of(OTHER_HTML);
+            case "xml" -> Optional.of(XML);
+            case "rtf" -> Optional.of(NO_TEXT);
+            case "css" ->
+                    MessageText.fileName(text).isEmpty() ? Optional.of(NO_TEXT) : Optional.empty();
+            default -> Optional.empty();
+        };
+    }
+
+    String textOf(Reader part, TextUse use) throws IOException {
+        String written = beginning(part);
+        String shown =
+                switch (this) {
+                    case CARD -> CardText.of(written, use);
+                    case OTHER_HTML -> HtmlText.of(new StringReader(written), use);
+                    case ENRICHED -> COMMAND.matcher(written).replaceAll("$1");
+                    case XML ->
+                            HtmlText.ofAttribute(
+                                    TAG.matcher(written.replace("<![CDATA[", "").replace("]]>", ""))
+                                            .replaceAll(Markup::values));
+                    case NO_TEXT -> "";
+                };
+        return use == TextUse.EVIDENCE ? written + "\n" + shown : shown;
+    }
+
+    private static String values(MatchResult tag) {
+        var values = new StringBuilder(" ");
+        if (!tag.group().startsWith("<?")) {
+            ATTRIBUTE
+                    .matcher(tag.group())
+                    .results()
+                    .forEach(it -> values.append(it.group(it.start(1) < 0 ? 2 : 1)).append(' '));
+        }
+        return Matcher.quoteReplacement(values.toString());
+    }
+
+    private static String beginning(Reader part) throws IOException {
+        var text = new StringBuilder();
+        char[] block = new char[4096];
+        for (int count = 0;
+                count >= 0 && text.length() < MimeLimits.SEARCHED_CHARS_MAX;
+                count = part.read(block)) {
+            text.append(block, 0, count);
+        }
+        return text.toString();
+    }
+}
