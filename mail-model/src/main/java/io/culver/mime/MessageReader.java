@@ -168,7 +168,7 @@ public final class MessageReader {
         }
         parts.endHeader(fields, at, lines);
         if (!parts.inHeader() && !parts.inEmbedded()) {
-            preview.begin(parts.top().fields);
+            preview.begin(parts.top().fields, parts.inAlternative());
         }
     }
 

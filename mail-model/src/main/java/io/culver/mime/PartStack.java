@@ -47,6 +47,10 @@ final class PartStack {
         return open.size() == 1;
     }
 
+    boolean inAlternative() {
+        return open.stream().anyMatch(it -> it.fields.is("multipart", "alternative"));
+    }
+
     boolean inEmbedded() {
         for (OpenPart part : open) {
             if (part.stage == OpenPart.Stage.EMBEDDED) {
