@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.RequestRooms;
+import io.culver.mime.CaseFolding;
 import io.culver.mime.PartText;
+import io.culver.mime.TextUse;
 import io.culver.model.BodyPart;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Span;
@@ -19,13 +21,13 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Marks the texts of a filter in the subject and the body of an email. The index also finds other
- * spellings and attachments, which get no snippet. RFC 8621 §5
+ * Marks the texts of a filter in the subject and the body of an email. The index also finds links
+ * and attachments, which get no snippet. RFC 8621 §5
  */
 public final class Snippets {
     private static final int PREVIEW_OCTETS = 255;
@@ -71,14 +73,14 @@ public final class Snippets {
     }
 
     private static Optional<Pattern> pattern(Stream<SearchCriteria.OfText> texts) {
-        return texts.map(it -> oneLine(it.text()))
+        return texts.map(it -> CaseFolding.fold(it.text()).strip())
                 .filter(it -> !it.isEmpty())
                 .distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(it -> Pattern.quote(it.substring(0, Math.min(it.length(), PREVIEW_OCTETS))))
                 .limit(16)
                 .reduce((a, b) -> a + "|" + b)
-                .map(it -> Pattern.compile(it, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE));
+                .map(Pattern::compile);
     }
 
     private static String oneLine(String text) {
@@ -103,13 +105,18 @@ public final class Snippets {
                 HeaderProperties.of("header:Subject:asText", room)
                         .apply(email.header(email.structure(), room));
         return Optional.ofNullable(subject.textValue())
-                .filter(pattern.asPredicate())
-                .map(text -> marked(text, pattern, Integer.MAX_VALUE));
+                .filter(text -> !marks(text, pattern).isEmpty())
+                .map(text -> marked(text, marks(text, pattern), Integer.MAX_VALUE));
     }
 
     /** Reads no further part once one has a match. */
     private static Optional<String> firstPreview(ReadEmail email, Pattern pattern) {
-        return Stream.concat(email.lists().text().stream(), email.lists().html().stream())
+        List<BodyPart> invitations =
+                email.lists().attachments().stream()
+                        .filter(it -> it.fields().is("text", "calendar"))
+                        .toList();
+        return Stream.of(email.lists().text(), email.lists().html(), invitations)
+                .flatMap(List::stream)
                 .distinct()
                 .limit(READ_PARTS)
                 .flatMap(part -> preview(text(email, part), pattern).stream())
@@ -120,7 +127,8 @@ public final class Snippets {
         try {
             var beginning =
                     new Span(part.body().offset(), Math.min(READ_OCTETS, part.body().length()));
-            Optional<Reader> text = PartText.of(part.fields(), email.open(beginning));
+            Optional<Reader> text =
+                    PartText.of(part.fields(), email.open(beginning), TextUse.DISPLAY);
             return text.isEmpty() ? "" : oneLine(text.get().readAllAsString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -128,12 +136,38 @@ public final class Snippets {
     }
 
     private static Optional<String> preview(String text, Pattern pattern) {
-        Matcher match = pattern.matcher(text);
-        if (!match.find()) {
+        BitSet marks = marks(text, pattern);
+        if (marks.isEmpty()) {
             return Optional.empty();
         }
-        String shown = text.substring(previewStart(text, match.start()));
-        return Optional.of(marked(shown, pattern, PREVIEW_OCTETS));
+        int start = previewStart(text, marks.nextSetBit(0));
+        return Optional.of(
+                marked(text.substring(start), marks.get(start, text.length()), PREVIEW_OCTETS));
+    }
+
+    /** The characters that match once they are folded, as a search compares them. */
+    private static BitSet marks(String text, Pattern pattern) {
+        var folded = new StringBuilder();
+        IntStream.Builder origins = IntStream.builder();
+        for (int at = 0;
+                at < text.length() && folded.length() < 2 * READ_OCTETS;
+                at = text.offsetByCodePoints(at, 1)) {
+            String next = CaseFolding.fold(Character.toString(text.codePointAt(at)));
+            boolean isSecondSpace =
+                    next.equals(" ")
+                            && !folded.isEmpty()
+                            && folded.charAt(folded.length() - 1) == ' ';
+            for (int i = 0; i < next.length() && !isSecondSpace; i++) {
+                folded.append(next.charAt(i));
+                origins.add(at);
+            }
+        }
+        int[] origin = origins.build().toArray();
+        var marks = new BitSet();
+        pattern.matcher(folded)
+                .results()
+                .forEach(it -> marks.set(origin[it.start()], origin[it.end() - 1] + 1));
+        return marks;
     }
 
     /** The first word that begins in the context of the match, or else the match itself. */
@@ -146,12 +180,7 @@ public final class Snippets {
     }
 
     /** Is cut between characters, and closes its last mark. */
-    private static String marked(String text, Pattern pattern, int most) {
-        var marks = new BitSet();
-        pattern.matcher(text)
-                .results()
-                .takeWhile(it -> it.start() < most)
-                .forEach(it -> marks.set(it.start(), it.end()));
+    private static String marked(String text, BitSet marks, int most) {
         var html = new StringBuilder();
         int octets = CLOSE.length();
         boolean isOpen = false;
