@@ -54,7 +54,7 @@ public final class Charsets {
     }
 
     /** Decodes a stream as it is read. */
-    static Reader reader(InputStream octets, String charset) throws IOException {
+    public static Reader reader(InputStream octets, String charset) throws IOException {
         byte[] head = octets.readNBytes(HEAD);
         Text text = Text.of(head, named(charset));
         return text.encoding.reader(new SequenceInputStream(text.afterMark(head), octets));

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Decodes HTML and XML, which may name their charset themselves: in a {@code meta} element or in
  * the XML declaration. HTML standard §13.2.3.2
  */
-final class MarkupCharset {
+public final class MarkupCharset {
     /** The standard suggests 1,024 octets, which the {@code html} tag of Outlook may exceed. */
     private static final int HEAD = 8 << 10;
 
@@ -31,7 +31,7 @@ final class MarkupCharset {
      *
      * @param declared by the part's header; it counts unless it is unknown or US-ASCII, the default
      */
-    static Reader reader(InputStream octets, String declared) throws IOException {
+    public static Reader reader(InputStream octets, String declared) throws IOException {
         if (CharsetLabels.find(declared).filter(MarkupCharset::isMeant).isPresent()) {
             return Charsets.reader(octets, declared);
         }

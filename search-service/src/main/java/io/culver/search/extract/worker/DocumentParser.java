@@ -1,5 +1,7 @@
 package io.culver.search.extract.worker;
 
+import io.culver.mime.CardText;
+import io.culver.mime.TextUse;
 import io.culver.search.extract.wire.DocumentHead;
 import io.culver.search.extract.wire.DocumentText;
 import io.culver.search.extract.wire.SkipReason;
@@ -27,7 +29,6 @@ import org.apache.tika.parser.mail.RFC822Parser;
 import org.apache.tika.parser.microsoft.OfficeParser;
 import org.apache.tika.parser.microsoft.OfficeParserConfig;
 import org.apache.tika.parser.microsoft.OldExcelParser;
-import org.apache.tika.parser.microsoft.TNEFParser;
 import org.apache.tika.parser.microsoft.ooxml.OOXMLParser;
 import org.apache.tika.parser.microsoft.rtf.RTFParser;
 import org.apache.tika.parser.odf.FlatOpenDocumentParser;
@@ -61,7 +62,7 @@ final class DocumentParser {
                     new OfficeParser(),
                     new OldExcelParser(),
                     new RTFParser(),
-                    new TNEFParser(),
+                    new WinmailParser(),
                     new OpenDocumentParser(),
                     new FlatOpenDocumentParser(),
                     new EpubParser(),
@@ -100,8 +101,9 @@ final class DocumentParser {
         try (var octets = TikaInputStream.get(document)) {
             skipped = parse(octets, new WriteOutContentHandler(text, charsMax), metadata, context);
         }
+        String shown = CardText.of(text.toString().strip(), TextUse.SEARCH);
         return new DocumentText(
-                cut(titled(metadata, text.toString().strip())),
+                cut(titled(metadata, Hyphenation.withJoinedWords(shown, charsMax))),
                 parts.areTooMany() ? Optional.of(SkipReason.EXPANSION) : skipped);
     }
 
