@@ -46,7 +46,7 @@ record ExpiryCheck(Instant time, ModSeq seq, List<Found> mailboxes) {
         last.ifPresent(check -> check.mailboxes.forEach(it -> known.put(it.id(), it)));
         List<Found> found = new ArrayList<>();
         for (MailboxState mailbox : state.mailboxes()) {
-            DiscardedMail.kindOf(state, mailbox)
+            DiscardedMail.declaredKindOf(state, mailbox.name())
                     .ifPresent(kind -> {
                         Instant since =
                                 Optional.ofNullable(known.get(mailbox.id()))

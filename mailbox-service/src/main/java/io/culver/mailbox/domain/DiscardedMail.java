@@ -2,23 +2,30 @@ package io.culver.mailbox.domain;
 
 import io.culver.model.MailboxName;
 import io.culver.model.SpecialUse;
+import io.culver.model.SpecialUseNames;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Says which mailboxes hold discarded mail: Trash, Junk, and those below them. RFC 6154 §2 */
+/**
+ * Says which mailboxes hold discarded mail: Trash, Junk, and those below them. Only one mailbox has
+ * each special use, but old accounts have a trash of each program, so well-known names count, too.
+ * RFC 6154 §2
+ */
 public final class DiscardedMail {
     private DiscardedMail() {}
 
     /**
-     * {@code TRASH} or {@code JUNK}; absent for other mailboxes. A mailbox without a special use
-     * counts as the nearest one above it that has one.
+     * {@code TRASH} or {@code JUNK}; absent for other mailboxes. A mailbox without a special use or
+     * a well-known name counts as the nearest one above it that has either.
      */
     public static Optional<SpecialUse> kindOf(AccountState state, MailboxState mailbox) {
-        return kindOf(state, mailbox.use(), mailbox.name().parent());
+        return discarding(
+                roleOf(mailbox).or(() -> mailbox.name().parent().flatMap(it -> kindOf(state, it))));
     }
 
     /** The same for a mailbox that has this name, or would have. */
     public static Optional<SpecialUse> kindOf(AccountState state, MailboxName name) {
-        return kindOf(state, Optional.empty(), Optional.of(name));
+        return nearest(name, it -> useOf(state, it).or(() -> SpecialUseNames.use(it)));
     }
 
     /** Whether a mailbox of this name is the trash, or would be in it. */
@@ -26,14 +33,35 @@ public final class DiscardedMail {
         return kindOf(state, name).equals(Optional.of(SpecialUse.TRASH));
     }
 
-    private static Optional<SpecialUse> kindOf(
-            AccountState state, Optional<SpecialUse> own, Optional<MailboxName> next) {
-        Optional<SpecialUse> use = own;
-        Optional<MailboxName> above = next;
-        while (use.isEmpty() && above.isPresent()) {
-            use = state.mailbox(above.get()).flatMap(MailboxState::use);
-            above = above.get().parent();
+    /**
+     * As {@link #kindOf}, by special uses alone. Whatever gives mail up must ask this, as a name is
+     * only a guess.
+     */
+    public static Optional<SpecialUse> declaredKindOf(AccountState state, MailboxName name) {
+        return nearest(name, it -> useOf(state, it));
+    }
+
+    /** What the mailbox itself counts as. */
+    public static Optional<SpecialUse> roleOf(MailboxState mailbox) {
+        return mailbox.use().or(() -> SpecialUseNames.use(mailbox.name()));
+    }
+
+    private static Optional<SpecialUse> useOf(AccountState state, MailboxName name) {
+        return state.mailbox(name).flatMap(MailboxState::use);
+    }
+
+    private static Optional<SpecialUse> nearest(
+            MailboxName name, Function<MailboxName, Optional<SpecialUse>> uses) {
+        Optional<SpecialUse> use = Optional.empty();
+        for (var next = Optional.of(name);
+                use.isEmpty() && next.isPresent();
+                next = next.get().parent()) {
+            use = uses.apply(next.get());
         }
+        return discarding(use);
+    }
+
+    private static Optional<SpecialUse> discarding(Optional<SpecialUse> use) {
         return use.filter(it -> it == SpecialUse.TRASH || it == SpecialUse.JUNK);
     }
 }

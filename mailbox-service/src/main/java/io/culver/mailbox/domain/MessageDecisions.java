@@ -195,7 +195,9 @@ final class MessageDecisions {
     Decision expire(Request.ExpireMessages request) {
         UidSet.Builder expired = UidSet.builder();
         state.mailbox(request.mailbox()).stream()
-                .filter(it -> DiscardedMail.kindOf(state, it).equals(Optional.of(request.kind())))
+                .filter(it ->
+                        DiscardedMail.declaredKindOf(state, it.name())
+                                .equals(Optional.of(request.kind())))
                 .flatMap(it -> it.messages().segments().stream())
                 .flatMap(it ->
                         IntStream.range(0, it.count())
@@ -225,7 +227,7 @@ final class MessageDecisions {
         }
         UidSet uids = requireRoom(target, rows);
         long octets = rows.stream().mapToLong(SelectedRows::octets).sum();
-        if (target.use().equals(Optional.of(SpecialUse.TRASH))
+        if (DiscardedMail.roleOf(target).equals(Optional.of(SpecialUse.TRASH))
                 && !source.id().equals(target.id())) {
             quota.requireCopiesInTrash(uids.size(), octets);
         } else {

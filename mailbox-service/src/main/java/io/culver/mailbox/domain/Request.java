@@ -154,7 +154,7 @@ public sealed interface Request {
     /**
      * Expunges up to {@link ExpiryLimits#MESSAGES_AT_ONCE} messages that were saved before a time,
      * whatever flags they have. Does nothing unless the mailbox is still of this {@linkplain
-     * DiscardedMail#kindOf kind}.
+     * DiscardedMail#declaredKindOf kind}.
      */
     record ExpireMessages(MailboxId mailbox, SpecialUse kind, Instant savedBefore)
             implements Request {}

@@ -24,9 +24,11 @@ final class SpareCopies {
                         .toList();
         Set<EmailId> alone =
                 rows.stream().map(MessageRow::email).collect(Collectors.toCollection(HashSet::new));
-        boolean isDiscarded = DiscardedMail.kindOf(state, mailbox).isPresent();
+        boolean isDiscarded = DiscardedMail.declaredKindOf(state, mailbox.name()).isPresent();
         for (MailboxState other : state.mailboxes()) {
-            if (isDiscarded || DiscardedMail.kindOf(state, other).isEmpty()) {
+            if (isDiscarded
+                    || other.id().equals(mailbox.id())
+                    || DiscardedMail.kindOf(state, other).isEmpty()) {
                 removeFound(
                         alone, other, other.id().equals(mailbox.id()) ? candidates : UidSet.EMPTY);
             }

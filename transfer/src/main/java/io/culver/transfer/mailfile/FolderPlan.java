@@ -1,5 +1,6 @@
 package io.culver.transfer.mailfile;
 
+import io.culver.model.SpecialUseNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

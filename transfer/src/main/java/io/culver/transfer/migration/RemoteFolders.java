@@ -2,7 +2,7 @@ package io.culver.transfer.migration;
 
 import io.culver.model.MailboxName;
 import io.culver.model.SpecialUse;
-import io.culver.transfer.mailfile.SpecialUseNames;
+import io.culver.model.SpecialUseNames;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -32,7 +32,7 @@ public record PastChange(AccountState before, ModSeq seq, Entry entry) {
         // Versions before 0.4 did not record it, and their rounds had no origin.
         return (entry.change() instanceof Change.MessagesExpunged it && it.isExpiry())
                 || (entry.origin() instanceof Origin.Unknown
-                        && DiscardedMail.kindOf(before, mailbox).isPresent());
+                        && DiscardedMail.declaredKindOf(before, mailbox.name()).isPresent());
     }
 
     /** The rows that it takes back, if it is a part of an undo. */

@@ -148,7 +148,7 @@ final class RecoveryCommits {
     }
 
     private boolean mayHave(MailboxName name, SpecialUse use) {
-        return !DiscardedMail.isInTrash(plan.now(), name)
+        return !DiscardedMail.declaredKindOf(plan.now(), name).equals(Optional.of(SpecialUse.TRASH))
                 && owner.current().mailboxes().stream()
                         .noneMatch(it -> it.use().equals(Optional.of(use)));
     }

@@ -1,5 +1,6 @@
 package io.culver.node.past.timeline;
 
+import io.culver.mailbox.domain.DiscardedMail;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.SelectedRows;
@@ -46,7 +47,7 @@ final class ReplacedDrafts {
             Stored newer = stored.get(device);
             boolean isDraft =
                     message.flags().contains(Flag.DRAFT)
-                            || mailbox.use().equals(Optional.of(SpecialUse.DRAFTS));
+                            || DiscardedMail.roleOf(mailbox).equals(Optional.of(SpecialUse.DRAFTS));
             if (isDraft
                     && newer != null
                     && !isOld(newer, at)

@@ -1,6 +1,7 @@
 package io.culver.node.past.undo;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.DiscardedMail;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMailbox;
@@ -154,7 +155,7 @@ final class MessageTrails implements MailVisitor {
     @Override
     public void appended(
             PastChange at, MailboxState mailbox, Uid first, List<NewMessage> messages) {
-        boolean isDrafts = mailbox.use().equals(Optional.of(SpecialUse.DRAFTS));
+        boolean isDrafts = DiscardedMail.roleOf(mailbox).equals(Optional.of(SpecialUse.DRAFTS));
         for (int i = 0; i < messages.size(); i++) {
             NewMessage message = messages.get(i);
             if (isByProgram && (isDrafts || message.flags().contains(Flag.DRAFT))) {

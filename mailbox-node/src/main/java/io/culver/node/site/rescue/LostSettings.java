@@ -342,7 +342,7 @@ final class LostSettings {
         }
         Roaring64Bitmap kept = new Roaring64Bitmap();
         LostMessage.onlyIn(there, fork).stream()
-                .filter(it -> DiscardedMail.kindOf(there, it.mailbox()).isEmpty())
+                .filter(it -> DiscardedMail.declaredKindOf(there, it.mailbox().name()).isEmpty())
                 .forEach(it -> kept.add(it.email().value()));
         Map<MailboxName, Integer> deleted = new TreeMap<>();
         LostMessage.onlyIn(fork, there).stream()

@@ -99,7 +99,7 @@ final class RescuedMessages {
                                 it.isIn(fork.now())
                                         && !it.mailbox().id().equals(message.mailbox().id()))
                         .isPresent()
-                && DiscardedMail.kindOf(fork.there(), message.mailbox()).isEmpty();
+                && DiscardedMail.declaredKindOf(fork.there(), message.mailbox().name()).isEmpty();
     }
 
     private void bringBatch(List<LostMessage> batch) {
