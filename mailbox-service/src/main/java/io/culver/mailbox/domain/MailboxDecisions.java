@@ -7,6 +7,7 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.SpecialUse;
+import io.culver.model.SpecialUseNames;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.model.UidValidity;
@@ -34,12 +35,22 @@ final class MailboxDecisions {
         request.use().ifPresent(this::requireFree);
         request.use().ifPresent(use -> TrashedUses.checkUse(state, request.name(), use));
         return new Decision.Write(
-                new Change.MailboxesCreated(missing(request.name(), request.use())));
+                new Change.MailboxesCreated(
+                        missing(request.name(), request.use().or(() -> vacantUse(request)))));
+    }
+
+    private Optional<SpecialUse> vacantUse(Request.CreateMailbox request) {
+        return SpecialUseNames.use(request.name().value())
+                .filter(use -> request.takesVacantUse() && !isTaken(use));
+    }
+
+    private boolean isTaken(SpecialUse use) {
+        return state.mailboxes().stream().anyMatch(it -> it.use().equals(Optional.of(use)));
     }
 
     /** Allows each special use once: clients could not choose between two. RFC 6154 §3 */
     private void requireFree(SpecialUse use) {
-        if (state.mailboxes().stream().anyMatch(it -> it.use().equals(Optional.of(use)))) {
+        if (isTaken(use)) {
             throw new MailException(MailError.USE_REFUSED, "Another mailbox has this use");
         }
     }

@@ -30,8 +30,15 @@ public sealed interface Request {
      * Creates a mailbox and its missing parents. Can fail with {@code ALREADY_EXISTS}; {@code
      * USE_REFUSED} if another mailbox has the special use; {@code LIMIT}; {@code OVER_QUOTA}. RFC
      * 9051 §6.3.4, RFC 6154 §3
+     *
+     * @param takesVacantUse whether a well-known name gets its use if no mailbox has that
      */
-    record CreateMailbox(MailboxName name, Optional<SpecialUse> use) implements Request {}
+    record CreateMailbox(MailboxName name, Optional<SpecialUse> use, boolean takesVacantUse)
+            implements Request {
+        public CreateMailbox(MailboxName name, Optional<SpecialUse> use) {
+            this(name, use, false);
+        }
+    }
 
     /**
      * Deletes a mailbox. Can fail with {@code NO_SUCH_MAILBOX}; {@code HAS_CHILDREN}; {@code

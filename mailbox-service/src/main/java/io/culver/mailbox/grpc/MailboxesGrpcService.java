@@ -12,6 +12,7 @@ import io.culver.mailbox.domain.Permissions;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.CallOrigin;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.sharing.SharedListing;
 import io.culver.model.AccessControlList;
@@ -26,6 +27,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.Origin;
 import io.culver.model.Right;
 import io.culver.model.Uid;
 import io.culver.proto.AclCodec;
@@ -135,7 +137,9 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
         var change =
                 new Request.CreateMailbox(
                         NameCodec.mailboxName(request.getName()),
-                        MailboxCodec.decode(request.getUse()));
+                        MailboxCodec.decode(request.getUse()),
+                        // An import or a filter must not make its mail expire.
+                        CallOrigin.current() instanceof Origin.Login);
         Answer.Created created =
                 access.execute(request.getAccountId(), request, change, Answer.Created.class);
         if (request.getSubscribe()) {
