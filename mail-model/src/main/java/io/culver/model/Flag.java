@@ -14,6 +14,10 @@ public final class Flag implements Comparable<Flag> {
     public static final Flag ANSWERED = new Flag("\\Answered");
     public static final Flag DELETED = new Flag("\\Deleted");
     public static final Flag DRAFT = new Flag("\\Draft");
+
+    /** The message has a file for its reader. The server sets it, so no limit counts it. */
+    public static final Flag HAS_ATTACHMENT = of("$HasAttachment");
+
     public static final Flag FLAGGED = new Flag("\\Flagged");
     public static final Flag SEEN = new Flag("\\Seen");
 

@@ -45,6 +45,7 @@ import io.culver.mailbox.watch.Announcements;
 import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.mailbox.watch.Watches;
 import io.culver.mailbox.work.Step;
+import io.culver.model.Release;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.storage.FileScrub;
 import io.grpc.BindableService;
@@ -198,6 +199,7 @@ public final class MailboxService implements AutoCloseable {
         return new AccountOwners(
                 environment
                         .withQuotas(it -> config.standardQuota().with(quotas.of(it)))
+                        .droppingKeywordsIf(() -> node.peers().before(Release.V0_6).isEmpty())
                         .with(hooks::beforeCommit),
                 config.accountHeap());
     }

@@ -37,7 +37,9 @@ public record PermanentFlags(List<Flag> keywords, Rights rights) implements Resp
                         .filter(permitted::contains)
                         .map(Flag::name)
                         .collect(Collectors.toCollection(ArrayList::new));
-        if (rights.contains(Right.WRITE) && keywords.size() < MAX_KEYWORDS) {
+        if (rights.contains(Right.WRITE)
+                && keywords.stream().filter(it -> !it.equals(Flag.HAS_ATTACHMENT)).count()
+                        < MAX_KEYWORDS) {
             names.add("\\*");
         }
         return names;

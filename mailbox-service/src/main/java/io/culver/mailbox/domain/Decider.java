@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -22,6 +23,18 @@ import java.util.function.Supplier;
  */
 public final class Decider {
     private Decider() {}
+
+    /** Decides a request in a cluster without earlier versions. */
+    public static Decision decide(
+            AccountState state,
+            RecentChanges history,
+            Attempt attempt,
+            Instant time,
+            Actor actor,
+            Request request,
+            Supplier<QuotaLimits> standard) {
+        return decide(state, history, attempt, time, actor, request, standard, () -> true);
+    }
 
     /**
      * Decides a request. Refuses with {@code INVALID} if the operation id was used for a different
@@ -34,6 +47,8 @@ public final class Decider {
      * @param actor who makes the request; must have the rights for it
      * @param standard quota of accounts without settings of their own; called only if the request
      *     needs room
+     * @param mayDropKeywords whether all nodes drop unused keywords; called only if that would make
+     *     room
      */
     public static Decision decide(
             AccountState state,
@@ -42,7 +57,8 @@ public final class Decider {
             Instant time,
             Actor actor,
             Request request,
-            Supplier<QuotaLimits> standard) {
+            Supplier<QuotaLimits> standard,
+            BooleanSupplier mayDropKeywords) {
         var answered = state.window().of(attempt.op());
         if (answered.isPresent()) {
             return repeated(answered.get(), request);
@@ -55,7 +71,14 @@ public final class Decider {
                             "The answer to the first attempt may have been dropped"));
         }
         try {
-            return decide(state, history, time, actor, request, new QuotaCheck(state, standard));
+            return decide(
+                    state,
+                    history,
+                    time,
+                    actor,
+                    request,
+                    new QuotaCheck(state, standard),
+                    mayDropKeywords);
         } catch (MailException refusal) {
             return new Decision.Refuse(refusal);
         }
@@ -72,7 +95,7 @@ public final class Decider {
                             Optional.empty(), new TreeMap<>(it.values()), Optional.empty()));
         }
         var unlimited = new QuotaCheck(state.with(Map.of()), () -> QuotaLimits.NONE);
-        return decide(state, history, time, new Actor.Owner(), request, unlimited);
+        return decide(state, history, time, new Actor.Owner(), request, unlimited, () -> false);
     }
 
     private static Decision repeated(OpWindow.Remembered answered, Request request) {
@@ -92,10 +115,12 @@ public final class Decider {
             Instant time,
             Actor actor,
             Request request,
-            QuotaCheck quota) {
+            QuotaCheck quota,
+            BooleanSupplier mayDropKeywords) {
         new Permissions(state, actor).check(request);
         MailboxDecisions mailboxes = new MailboxDecisions(state, time, quota);
-        MessageDecisions messages = new MessageDecisions(state, history, quota, actor);
+        MessageDecisions messages =
+                new MessageDecisions(state, history, quota, actor, mayDropKeywords);
         return switch (request) {
             case Request.CreateMailbox it -> mailboxes.create(it);
             case Request.DeleteMailbox it -> mailboxes.delete(it);

@@ -24,7 +24,14 @@ public record FollowedOutline(Outline outline, boolean isRough) {
                         ? applied.with(new Usage(applied.messageCount() + addedBy(change), 0))
                         : applied;
         return new FollowedOutline(
-                outline.followedBy(counted), isRough || dependsOnMessages(change));
+                outline.followedBy(counted),
+                isRough || dependsOnMessages(change) || dropsKeywords(change, applied));
+    }
+
+    private boolean dropsKeywords(Change change, AccountState applied) {
+        return change instanceof Change.FlagsChanged it
+                && applied.require(it.mailbox()).keywords().size()
+                        < outline.state().require(it.mailbox()).keywords().size();
     }
 
     /** The most messages by which a change can make its account grow. */

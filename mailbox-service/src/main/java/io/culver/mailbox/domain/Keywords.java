@@ -1,15 +1,18 @@
 package io.culver.mailbox.domain;
 
+import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.Flag;
 import io.culver.model.Flags;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * All keywords that were ever used in a mailbox, in the order and spelling of first use. Immutable.
- * RFC 9051 §2.3.2
+ * The keywords that were used in a mailbox, in the order and spelling of first use. Those that no
+ * message has any more stay until there are too many. Immutable. RFC 9051 §2.3.2
  */
 public final class Keywords {
     public static final Keywords NONE = new Keywords(Map.of(), List.of());
@@ -39,6 +42,27 @@ public final class Keywords {
         inOrder.forEach(it -> all.put(it, it));
         flags.filter(it -> !it.isSystem()).forEach(it -> all.putIfAbsent(it, it));
         return all.size() == size() ? this : new Keywords(all, List.copyOf(all.values()));
+    }
+
+    /** How many more fit; negative if there are too many. */
+    int room() {
+        return MailboxLimits.KEYWORDS
+                - size()
+                + (spellings.containsKey(Flag.HAS_ATTACHMENT) ? 1 : 0);
+    }
+
+    /** Whether these flags fit without dropping a keyword. */
+    boolean fit(List<Flag> flags) {
+        return flags.stream().allMatch(it -> it.isSystem() || it.equals(Flag.HAS_ATTACHMENT))
+                || plus(flags.stream()).room() >= 0;
+    }
+
+    Keywords usedBy(Messages messages) {
+        Set<Flag> used = new HashSet<>();
+        for (Segment segment : messages.segments()) {
+            segment.flags().sets().forEach(it -> it.forEach(used::add));
+        }
+        return of(inOrder.stream().filter(used::contains).toList());
     }
 
     /** The same flags in the spelling of first use. */

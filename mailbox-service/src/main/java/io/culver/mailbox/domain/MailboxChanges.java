@@ -155,7 +155,7 @@ public final class MailboxChanges {
                 appeared,
                 recentFrom,
                 flags,
-                mailbox.keywords().toList());
+                mailbox.announcedKeywords());
     }
 
     private static UidSet below(Uid uidNext) {

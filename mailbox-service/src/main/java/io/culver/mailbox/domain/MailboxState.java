@@ -99,7 +99,22 @@ public record MailboxState(
                 messages.uids(),
                 recentFrom,
                 messages.firstUnseen(),
-                keywords.toList());
+                announcedKeywords());
+    }
+
+    /** Programs offer new keywords only while this list has room. */
+    List<Flag> announcedKeywords() {
+        return (keywords.room() > 0 ? keywords : keywords.usedBy(messages)).toList();
+    }
+
+    /**
+     * Logs before 0.6 never have too many keywords, so they lead to the same states. An append
+     * drops none, as an {@link Outline} must give the same result.
+     */
+    private MailboxState withoutSpareKeywords() {
+        return keywords.room() >= 0
+                ? this
+                : with(uidNext, highestModSeq, keywords.usedBy(messages), messages);
     }
 
     MailboxState renamed(MailboxName to) {
@@ -234,6 +249,7 @@ public record MailboxState(
     MailboxState append(List<SelectedRows> copied, long count, Uid first, Stamp stamp) {
         Keywords all = keywords.plus(flagsOf(copied));
         return with(first.plus(count), stamp.seq(), all, messages.plus(copied, first, stamp, all))
+                .withoutSpareKeywords()
                 .claimSeen(UidSet.of(first, first.plus(count - 1)), stamp);
     }
 
@@ -261,7 +277,7 @@ public record MailboxState(
     private MailboxState mark(UidSet uids, FlagChange change, ModSeq seq) {
         boolean isRemoval = change instanceof FlagChange.Remove;
         Keywords all = isRemoval ? keywords : keywords.plus(change.flags().stream());
-        return with(uidNext, seq, all, messages.with(uids, change, seq));
+        return with(uidNext, seq, all, messages.with(uids, change, seq)).withoutSpareKeywords();
     }
 
     MailboxState skip(long uids, ModSeq seq) {
@@ -269,7 +285,7 @@ public record MailboxState(
     }
 
     MailboxState expunge(UidSet uids, ModSeq seq) {
-        return with(uidNext, seq, keywords, messages.without(uids, seq));
+        return with(uidNext, seq, keywords, messages.without(uids, seq)).withoutSpareKeywords();
     }
 
     /** This mailbox with the messages that a checkpoint stores separately. */

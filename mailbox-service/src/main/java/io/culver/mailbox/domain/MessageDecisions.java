@@ -2,7 +2,6 @@ package io.culver.mailbox.domain;
 
 import io.culver.mailbox.limits.ExpiryLimits;
 import io.culver.mailbox.limits.MailboxLimit;
-import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.SharingLimits;
 import io.culver.model.Actor;
 import io.culver.model.CopyResult;
@@ -25,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,8 +35,15 @@ final class MessageDecisions {
     private final RecentChanges history;
     private final QuotaCheck quota;
     private final Actor actor;
+    private final BooleanSupplier mayDropKeywords;
 
-    MessageDecisions(AccountState state, RecentChanges history, QuotaCheck quota, Actor actor) {
+    MessageDecisions(
+            AccountState state,
+            RecentChanges history,
+            QuotaCheck quota,
+            Actor actor,
+            BooleanSupplier mayDropKeywords) {
+        this.mayDropKeywords = mayDropKeywords;
         this.state = state;
         this.history = history;
         this.quota = quota;
@@ -269,7 +276,7 @@ final class MessageDecisions {
                                 state.seq(), target.uidValidity(), UidSet.EMPTY, UidSet.EMPTY)));
     }
 
-    private static UidSet requireRoom(MailboxState target, List<SelectedRows> rows) {
+    private UidSet requireRoom(MailboxState target, List<SelectedRows> rows) {
         UidSet uids = Messages.uidsOf(rows);
         requireUids(target, uids.size());
         requireKeywords(target, MailboxState.flagsOf(rows));
@@ -304,8 +311,12 @@ final class MessageDecisions {
         }
     }
 
-    private static void requireKeywords(MailboxState mailbox, Stream<Flag> flags) {
-        if (mailbox.keywords().plus(flags).size() > MailboxLimits.KEYWORDS) {
+    private void requireKeywords(MailboxState mailbox, Stream<Flag> flags) {
+        List<Flag> added = flags.distinct().toList();
+        Keywords known = mailbox.keywords();
+        if (!known.fit(added)
+                && !(known.usedBy(mailbox.messages()).fit(added)
+                        && mayDropKeywords.getAsBoolean())) {
             throw MailboxLimit.KEYWORDS.refusal();
         }
     }

@@ -2,6 +2,8 @@ package io.culver.mailbox.domain;
 
 import io.culver.model.Actor;
 import io.culver.model.Attempt;
+import io.culver.model.Flag;
+import java.util.List;
 
 /**
  * An account without its messages and remembered answers. Its size does not grow with the mail, and
@@ -29,7 +31,15 @@ public record Outline(AccountState state, RecentOps ops) {
 
     /** Whether the decision depends neither on existing messages nor on a remembered answer. */
     public boolean decides(Attempt attempt, Actor actor, Request request) {
-        return mayDecide(attempt, actor, request) && !ops.mayContain(attempt.op());
+        return mayDecide(attempt, actor, request)
+                && !ops.mayContain(attempt.op())
+                && !(request instanceof Request.AppendMessages it && needsMessages(it));
+    }
+
+    /** Only the messages tell which keywords are unused. */
+    private boolean needsMessages(Request.AppendMessages append) {
+        List<Flag> flags = append.messages().stream().flatMap(it -> it.flags().stream()).toList();
+        return state.mailbox(append.mailbox()).filter(it -> !it.keywords().fit(flags)).isPresent();
     }
 
     /** False if no outline decides the request. */

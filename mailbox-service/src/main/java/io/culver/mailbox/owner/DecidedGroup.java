@@ -121,7 +121,8 @@ final class DecidedGroup {
                         time,
                         pending.actor(),
                         request,
-                        () -> environment.standardQuota(account));
+                        () -> environment.standardQuota(account),
+                        environment.mayDropKeywords());
         return add(pending, attempt.op(), decision, remembered);
     }
 

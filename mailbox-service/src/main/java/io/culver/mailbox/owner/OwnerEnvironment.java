@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -38,7 +39,8 @@ public record OwnerEnvironment(
         LogBounds bounds,
         Function<AccountId, QuotaLimits> standardQuotas,
         LargestAccount largest,
-        LogReceiver receiver) {
+        LogReceiver receiver,
+        BooleanSupplier mayDropKeywords) {
     public OwnerEnvironment {
         contents = guard.deleter(contents);
     }
@@ -73,7 +75,8 @@ public record OwnerEnvironment(
                 bounds,
                 _ -> standardQuota,
                 new LargestAccount(HeapShare.OF_THIS_PROCESS.heap(), metrics),
-                LogReceiver.NONE);
+                LogReceiver.NONE,
+                () -> true);
     }
 
     /** The same, with a receiver of the logs. */
@@ -93,7 +96,8 @@ public record OwnerEnvironment(
                 bounds,
                 standardQuotas,
                 largest,
-                other);
+                other,
+                mayDropKeywords);
     }
 
     /** The same, with a standard quota that depends on the account. */
@@ -113,7 +117,32 @@ public record OwnerEnvironment(
                 bounds,
                 other,
                 largest,
-                receiver);
+                receiver,
+                mayDropKeywords);
+    }
+
+    /**
+     * The same beside nodes before 0.6, which refuse all mail for a mailbox that has had too many
+     * keywords.
+     */
+    public OwnerEnvironment droppingKeywordsIf(BooleanSupplier other) {
+        return new OwnerEnvironment(
+                log,
+                snapshots,
+                retentions,
+                guard,
+                contents,
+                clock,
+                random,
+                pause,
+                executor,
+                metrics,
+                standardRetention,
+                bounds,
+                standardQuotas,
+                largest,
+                receiver,
+                other);
     }
 
     OwnerEnvironment with(AccountLog other) {
@@ -132,7 +161,8 @@ public record OwnerEnvironment(
                 bounds,
                 standardQuotas,
                 largest,
-                receiver);
+                receiver,
+                mayDropKeywords);
     }
 
     OwnerEnvironment with(SnapshotStore other) {
@@ -151,7 +181,8 @@ public record OwnerEnvironment(
                 bounds,
                 standardQuotas,
                 largest,
-                receiver);
+                receiver,
+                mayDropKeywords);
     }
 
     QuotaLimits standardQuota(AccountId account) {
