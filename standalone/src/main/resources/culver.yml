@@ -352,6 +352,9 @@ culver:
     # uploads most of the index again. Other indexes, and those of deleted accounts, do not wait.
     # See docs/operating/search-nodes.md#deleted-mail.
     index-purge: 14d
+    # Whether new mail with a file gets the keyword `$HasAttachment`. Turn it on only after all mailbox nodes run
+    # 0.6. See docs/reference/mail-rules.md#attachments.
+    attachment-keyword: false
     # How many accounts per second each node checks for data that is older than the retention period, to
     # delete it. 0 checks only accounts that change. A check without deletion costs five small reads.
     swept-accounts-per-second: 10

@@ -68,7 +68,8 @@ public record MailParts(
             AccountService accounts,
             AccountOwners owners,
             TextSearch textSearch,
-            IndexCopies indexCopies) {
+            IndexCopies indexCopies,
+            boolean marksAttachments) {
         ExecutorService threads = node.threads().calls();
         var notices = new NewMailNotices(textSearch::advance, node.threads().notices());
         var lives = new AccountLives(owners, store.uidls(), node.peers(), node.random());
@@ -84,7 +85,14 @@ public record MailParts(
                 new AccountUidls(store.uidls(), owners),
                 identifiers,
                 new StoredGlobalScripts(store.indexManifests(), node.clock(), node.random()),
-                new AppendMessages(owners, store, notices, node.clock(), node.random(), threads),
+                new AppendMessages(
+                        owners,
+                        store,
+                        notices,
+                        node.clock(),
+                        node.random(),
+                        threads,
+                        marksAttachments),
                 notices,
                 textSearch,
                 indexCopies,

@@ -15,6 +15,7 @@ import java.time.Duration;
  * @param scannedMessages messages that one search may scan if there is no index; none if zero
  * @param standardQuota of accounts without settings of their own
  * @param indexPurge within which an index that has a copy loses the text of swept mail
+ * @param marksAttachments whether new mail gets {@code $HasAttachment}
  */
 public record MailboxServiceConfig(
         AccountsConfig accounts,
@@ -23,7 +24,8 @@ public record MailboxServiceConfig(
         int sweptPerSecond,
         int scannedMessages,
         QuotaLimits standardQuota,
-        Duration indexPurge) {
+        Duration indexPurge,
+        boolean marksAttachments) {
     /** The default retention. */
     public static final Duration RETENTION = Duration.ofDays(14);
 
@@ -68,7 +70,8 @@ public record MailboxServiceConfig(
                 sweptPerSecond,
                 scannedMessages,
                 standardQuota,
-                Duration.ofDays(1));
+                Duration.ofDays(1),
+                false);
     }
 
     /** A share of this process's heap, for {@code accountHeap}. */

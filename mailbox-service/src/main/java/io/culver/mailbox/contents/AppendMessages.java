@@ -48,8 +48,24 @@ public final class AppendMessages {
             Clock clock,
             RandomGenerator random,
             Executor threads) {
+        this(owners, store, notifier, clock, random, threads, false);
+    }
+
+    /**
+     * @param marksAttachments whether new mail gets {@code $HasAttachment}
+     */
+    public AppendMessages(
+            AccountOwners owners,
+            Store store,
+            NewMailNotices notifier,
+            Clock clock,
+            RandomGenerator random,
+            Executor threads,
+            boolean marksAttachments) {
         this.owners = owners;
-        services = new Upload.Services(owners, store, notifier, clock, random, threads);
+        services =
+                new Upload.Services(
+                        owners, store, notifier, clock, random, threads, marksAttachments);
     }
 
     /** Begins an APPEND of the account's own user. */

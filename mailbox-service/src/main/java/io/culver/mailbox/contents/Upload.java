@@ -16,6 +16,7 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.store.NewContent;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.watch.NewMailNotices;
+import io.culver.mime.Attachments;
 import io.culver.model.AccountId;
 import io.culver.model.AccountUse;
 import io.culver.model.Actor;
@@ -24,6 +25,7 @@ import io.culver.model.Attempt;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.FiledMessage;
+import io.culver.model.Flag;
 import io.culver.model.Flags;
 import io.culver.model.InternalDate;
 import io.culver.model.MailError;
@@ -70,6 +72,7 @@ public final class Upload {
 
     private long contentsDigest;
     private boolean mayBeCommitted;
+    private boolean marksAttachments;
     private Optional<FiledMessage> original = Optional.empty();
 
     /** The messages of the request. Unlike {@link #messages}, they are never discarded. */
@@ -81,6 +84,7 @@ public final class Upload {
         this.actor = use.actor();
         this.attempt = attempt;
         this.request = request;
+        marksAttachments = services.marksAttachments;
         writes = new PendingWrites(services.threads());
         groups = new ContentGroups(services.store().messages(), account, writes);
         replies = new ArrivingReplies(services.store().messages(), account);
@@ -93,7 +97,8 @@ public final class Upload {
             NewMailNotices notifier,
             Clock clock,
             RandomGenerator random,
-            Executor threads) {}
+            Executor threads,
+            boolean marksAttachments) {}
 
     /** Creates the request for the account once the messages are stored. */
     interface RequestFactory {
@@ -117,14 +122,20 @@ public final class Upload {
         if (count > MailboxLimits.APPEND_MESSAGES) {
             throw MailboxLimit.APPEND_MESSAGES.refusal();
         }
-        groups.markAsImport();
+        markAsImport();
         takeEmailIds(count);
     }
 
     /** Gives the messages of an import these email ids, which the caller has reserved. */
     public void useEmailIds(EmailId first, int count) {
-        groups.markAsImport();
+        markAsImport();
         emails = LongStream.range(first.value(), first.value() + count).iterator();
+    }
+
+    /** Imported mail keeps the flags that it had. */
+    private void markAsImport() {
+        groups.markAsImport();
+        marksAttachments = false;
     }
 
     private void takeEmailIds(int count) {
@@ -189,7 +200,9 @@ public final class Upload {
                 new NewMessage(
                         email,
                         meta.size(),
-                        ended.flags,
+                        marksAttachments && Attachments.areIn(meta.structure())
+                                ? ended.flags.plus(Flags.of(Flag.HAS_ATTACHMENT))
+                                : ended.flags,
                         ended.internalDate,
                         meta.sentDate(),
                         replies.add(email, meta)));

@@ -1,5 +1,6 @@
 package io.culver.mailbox.domain;
 
+import io.culver.model.Flag;
 import io.culver.model.FlagChange;
 import io.culver.model.Flags;
 import io.culver.model.MailboxId;
@@ -124,7 +125,9 @@ public record RequestDigest(int value) {
         }
 
         Text add(NewMessage message) {
-            return add(message.size().octets()).add(message.flags());
+            // A retry may reach a node with another setting.
+            return add(message.size().octets())
+                    .add(message.flags().minus(Flags.of(Flag.HAS_ATTACHMENT)));
         }
 
         /** Distinguishes an empty value from an absent one. */

@@ -16,7 +16,8 @@ public record MailboxSettings(
         @Property(name = "culver.mailbox.scanned-messages") int scannedMessages,
         @Property(name = "culver.mailbox.account-heap-percent") int accountHeapPercent,
         @Property(name = "culver.mailbox.credential-keys") String credentialKeys,
-        @Property(name = "culver.mailbox.country-database") String countryDatabase) {
+        @Property(name = "culver.mailbox.country-database") String countryDatabase,
+        @Property(name = "culver.mailbox.attachment-keyword") boolean attachmentKeyword) {
     /** Whether the target is a list, or a name for all addresses of a service. */
     public boolean namesSeveralNodes() {
         return target.contains(",") || target.contains(":///");

@@ -201,7 +201,8 @@ final class MailboxRole {
                     mailbox.sweptAccountsPerSecond(),
                     mailbox.scannedMessages(),
                     quota,
-                    mailbox.indexPurge());
+                    mailbox.indexPurge(),
+                    mailbox.attachmentKeyword());
         } catch (IllegalArgumentException wrong) {
             throw new ConfigurationException("culver.mailbox: " + wrong.getMessage(), wrong);
         }

@@ -74,11 +74,11 @@ class ConfigFileTest {
               accounts: {default-domain: example.org, password-length: 12, hashing-cores: 3, remember-passwords: 2h}
               login: {mechanisms: PLAIN, acting-separator: "*", client-authority: a, certificate-attribute: CN}
               limits: {trusted-networks: "", connections-per-minute: 11, connections-before-login: 12, connections-per-user: 13, connections-per-user-and-address: 14, commands-per-second: 15, command-burst: 16, searches-per-user: 17, login-delay: 21s, login-delay-max: 22s, guesses-per-user: 23, guesses-per-address: 24, message-mebibytes: 18, messages-per-command: 19, messages-per-save: 20}
-              mailbox: {address: a, port: 3, target: "t:3", join-time: 7s, handover-time: 8s, successor-time: 9s, retention: 12s, index-purge: 2s, swept-accounts-per-second: 4, scanned-messages: 5, account-heap-percent: 6, credential-keys: f, country-database: g}
+              mailbox: {address: a, port: 3, target: "t:3", join-time: 7s, handover-time: 8s, successor-time: 9s, retention: 12s, index-purge: 2s, attachment-keyword: true, swept-accounts-per-second: 4, scanned-messages: 5, account-heap-percent: 6, credential-keys: f, country-database: g}
               spam: {rspamd: r, password: p, password-file: f, command: c, timeout: 9s}
               expiry: {trash: 30d, junk: 14d}
               quota: {storage: 10G, messages: 5000, mailboxes: 100}
-              search: {address: b, port: 4, name: n, target: "t:4", attachments: off, indexing: lazy, open-indexes: 50, copies: never, copy-messages: 9, copy-delay: 3s, copy-mebibytes-per-second: 10}
+              search: {address: b, port: 4, name: n, target: "t:4", attachments: off, indexing: lazy, open-indexes: 50, copies: never, copy-messages: 9, copy-delay: 3s, copy-mebibytes-per-second: 10, renewal-mebibytes-per-second: 11}
               oidc: {issuer: i, authority: a, audience: b, scope: c, acr: d, amr: e, user-claim: f, groups-claim: i, add-accounts: true, end-sessions: true, introspection: always, client-id: g, client-secret-file: h}
               ldap: {servers: s, start-tls: false, authority: a, bind-dn: b, password-file: c, base: d, filter: e, name-attribute: f, groups-attribute: g, add-accounts: true}
               services: {certificate: c, key: k, authority: a, accept-plaintext: true, insecure-plaintext: true}
@@ -166,7 +166,8 @@ class ConfigFileTest {
                             2000,
                             25,
                             "",
-                            ""),
+                            "",
+                            false),
                     settings.mailbox());
             assertEquals(QuotaLimits.NONE, settings.quota().limits());
             assertEquals(
@@ -181,7 +182,8 @@ class ConfigFileTest {
                             "auto",
                             5_000,
                             Duration.ofMinutes(10),
-                            32),
+                            32,
+                            8),
                     settings.search());
             assertEquals(
                     new OidcSettings(
@@ -336,7 +338,8 @@ class ConfigFileTest {
             assertEquals(
                     new ThrottleSettings(seconds(21), seconds(22), 23, 24), settings.throttle());
             assertEquals(
-                    new MailboxSettings("a", 3, "t:3", seconds(12), seconds(2), 4, 5, 6, "f", "g"),
+                    new MailboxSettings(
+                            "a", 3, "t:3", seconds(12), seconds(2), 4, 5, 6, "f", "g", true),
                     settings.mailbox());
             assertEquals(
                     new HandoverSettings(seconds(7), seconds(8), seconds(9)), settings.handover());
@@ -353,7 +356,8 @@ class ConfigFileTest {
                             "never",
                             9,
                             Duration.ofSeconds(3),
-                            10),
+                            10,
+                            11),
                     settings.search());
             assertEquals(
                     new OidcSettings(
