@@ -52,10 +52,28 @@ final class MessageDecisions {
 
     Decision append(Request.AppendMessages request) {
         Change.MessagesAppended change = appended(request);
-        quota.requireMessages(
-                request.messages().size(),
-                request.messages().stream().mapToLong(it -> it.size().octets()).sum());
+        int count = request.messages().size();
+        long octets = request.messages().stream().mapToLong(it -> it.size().octets()).sum();
+        if (!quota.hasRoom(count, octets, 1)
+                && !(quota.hasRoom(count, octets, 2) && deletesByUpload(request))) {
+            throw MailboxLimit.QUOTA.refusal();
+        }
         return new Decision.Write(change);
+    }
+
+    /** Programs that delete in this way could otherwise make no room. Visits all messages. */
+    private boolean deletesByUpload(Request.AppendMessages request) {
+        if (!(actor instanceof Actor.Owner)
+                || request.messages().size() > 1
+                || !DiscardedMail.isInTrash(state, request.mailbox())) {
+            return false;
+        }
+        List<TwinKey> originals = TwinKey.ofOriginals(request.messages().getFirst());
+        return state.mailboxes().stream()
+                .filter(it -> !DiscardedMail.isInTrash(state, it.name()))
+                .flatMap(it -> NewMessage.stream(it.messages().all()))
+                .map(TwinKey::of)
+                .anyMatch(originals::contains);
     }
 
     Decision restore(Request.RestoreMessages request) {

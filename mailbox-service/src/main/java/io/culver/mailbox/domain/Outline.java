@@ -36,10 +36,16 @@ public record Outline(AccountState state, RecentOps ops) {
                 && !(request instanceof Request.AppendMessages it && needsMessages(it));
     }
 
-    /** Only the messages tell which keywords are unused. */
+    /**
+     * Only the messages tell which keywords are unused, and whether an upload to the trash has a
+     * twin.
+     */
     private boolean needsMessages(Request.AppendMessages append) {
         List<Flag> flags = append.messages().stream().flatMap(it -> it.flags().stream()).toList();
-        return state.mailbox(append.mailbox()).filter(it -> !it.keywords().fit(flags)).isPresent();
+        return DiscardedMail.isInTrash(state, append.mailbox())
+                || state.mailbox(append.mailbox())
+                        .filter(it -> !it.keywords().fit(flags))
+                        .isPresent();
     }
 
     /** False if no outline decides the request. */

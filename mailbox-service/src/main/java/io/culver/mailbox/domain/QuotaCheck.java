@@ -25,6 +25,14 @@ final class QuotaCheck {
         require(QuotaResource.STORAGE, octets);
     }
 
+    /** Whether these messages fit into a multiple of the quota. */
+    boolean hasRoom(long count, long octets, int times) {
+        return Math.ceilDiv(held(QuotaResource.MESSAGE) + count, times)
+                        <= limit(QuotaResource.MESSAGE)
+                && Math.ceilDiv(held(QuotaResource.STORAGE) + octets, times)
+                        <= limit(QuotaResource.STORAGE);
+    }
+
     /**
      * As {@link #requireMessages}, for copies in the trash: programs that delete by COPY and
      * EXPUNGE need them to make room. They may fill the account to twice its quota; or, if the
