@@ -3,18 +3,18 @@ package io.culver.node.notice;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.contents.Upload;
+import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
+import io.culver.model.AccountUse;
 import io.culver.model.Actor;
-import io.culver.model.Attempt;
 import io.culver.model.DataSize;
 import io.culver.model.DomainName;
 import io.culver.model.Flags;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
-import io.culver.model.OpId;
 import io.culver.model.Origin;
 import io.culver.node.api.Table;
 import io.culver.node.api.Topic;
@@ -139,20 +139,29 @@ public final class NoticeTopic implements Topic {
         if (table(account)
                 .update(account.toString(), row -> row.filter(this::isRecent).or(() -> own))
                 .equals(own)) {
-            byte[] message = notice.message(id, now());
-            Upload upload =
-                    core.mail()
-                            .appends()
-                            .begin(account, Attempt.first(new OpId(id)), MailboxName.INBOX);
-            try {
-                upload.start(new DataSize(message.length), Flags.NONE, Optional.empty());
-                upload.write(ByteBuffer.wrap(message));
-                var _ = upload.commit();
-            } catch (RuntimeException failure) {
-                upload.discard();
-                throw failure;
-            }
+            store(account, notice.message(id, now()));
         }
+    }
+
+    /**
+     * Beyond the quota, too: mail in the trash still fills an account. Sweeping removes the content
+     * of a notice that has failed.
+     */
+    private void store(AccountId account, byte[] message) {
+        Upload upload = core.mail().appends().beginContent(AccountUse.own(account));
+        upload.start(new DataSize(message.length), Flags.NONE, Optional.empty());
+        upload.write(ByteBuffer.wrap(message));
+        var append = new Request.AppendMessages(MailboxName.INBOX, upload.store());
+        core.mail()
+                .owners()
+                .owner(account)
+                .executeTogether(
+                        "notice",
+                        commit -> {
+                            if (commit.earlier().isEmpty()) {
+                                var _ = commit.addRescued(append);
+                            }
+                        });
     }
 
     private boolean isRecent(Told told) {

@@ -37,8 +37,8 @@ public interface OpenCommit {
     Answer add(Request request);
 
     /**
-     * The same for what another site has acknowledged: no quota applies, and it can set a {@link
-     * RescueMark}.
+     * The same for what another site has acknowledged, and for a notice of lost mail: no quota
+     * applies, and it can set a {@link RescueMark}.
      */
     Answer addRescued(Request request);
 
