@@ -8,7 +8,9 @@ import io.culver.mailbox.receiver.StoredPositions;
 import io.culver.mailbox.receiver.WaitingAccount;
 import io.culver.mailbox.store.LogPosition;
 import io.culver.mailbox.store.LogPositions.Stored;
+import io.culver.mailbox.store.MessageStore;
 import io.culver.model.AccountId;
+import io.culver.node.past.timeline.UploadMoves;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ final class LessonTurns implements AccountSender {
     private static final Logger log = LoggerFactory.getLogger(LessonTurns.class);
 
     private final AccountOwners owners;
+    private final MessageStore messages;
     private final StoredPositions positions;
     private final LessonSender sender;
     private final Executor background;
@@ -39,12 +42,14 @@ final class LessonTurns implements AccountSender {
      */
     LessonTurns(
             AccountOwners owners,
+            MessageStore messages,
             StoredPositions positions,
             LessonSender sender,
             Executor background,
             RandomGenerator random,
             MeterRegistry meters) {
         this.owners = owners;
+        this.messages = messages;
         this.positions = positions;
         this.sender = sender;
         this.background = background;
@@ -60,7 +65,10 @@ final class LessonTurns implements AccountSender {
     @Override
     public Result take(WaitingAccount waiting, Stored row) {
         AccountId account = waiting.account();
-        var lessons = new Lessons(row.position());
+        var lessons =
+                new Lessons(
+                        row.position(),
+                        time -> UploadMoves.since(time, owners.owner(account), messages));
         Bookmark end = read(waiting, row.position(), lessons);
         List<Lesson> all = lessons.all();
         LogPosition reached = row.position();

@@ -9,9 +9,14 @@ import io.culver.mailbox.store.LogPosition;
 import io.culver.model.ModSeq;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
+import io.culver.node.past.timeline.UploadMove;
+import io.culver.node.past.timeline.UploadMoves;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the next lessons of an account from its log, as many as one turn sends. */
 final class Lessons implements PastVisitor {
@@ -19,7 +24,11 @@ final class Lessons implements PastVisitor {
     private final List<Lesson> found = new ArrayList<>();
     private boolean hasSeenNext;
 
-    Lessons(LogPosition from) {
+    private final Function<Instant, UploadMoves> replay;
+    private @Nullable UploadMoves uploads;
+
+    Lessons(LogPosition from, Function<Instant, UploadMoves> replay) {
+        this.replay = replay;
         this.from = from;
     }
 
@@ -44,8 +53,28 @@ final class Lessons implements PastVisitor {
                                     it.size(),
                                     new LogPosition(before.seq(), it.uid().value())))
                     .forEach(found::add);
+        } else if (SecondHalves.include(before, entry)) {
+            if (uploads == null) {
+                uploads = replay.apply(entry.time());
+            }
+            add(uploads.at(seq), before.seq(), isNext ? from.part() : 0);
         }
         return !isFull();
+    }
+
+    private void add(List<UploadMove> moves, ModSeq known, long sent) {
+        for (long i = sent; i < moves.size() && !isFull(); i++) {
+            UploadMove move = moves.get((int) i);
+            var after = new LogPosition(known, i + 1);
+            Verdict.between(move.from(), move.to())
+                    .ifPresent(it ->
+                            found.add(
+                                    new Lesson(
+                                            it,
+                                            move.original().email(),
+                                            move.original().size(),
+                                            after)));
+        }
     }
 
     /** In the order of the log. */

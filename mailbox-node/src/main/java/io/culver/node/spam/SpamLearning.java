@@ -10,6 +10,7 @@ import io.culver.mailbox.receiver.Senders;
 import io.culver.mailbox.receiver.StoredPositions;
 import io.culver.mailbox.round.Rounds;
 import io.culver.mailbox.store.LogPositions;
+import io.culver.mailbox.store.MessageStore;
 import io.culver.model.AccountId;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -64,6 +65,7 @@ public final class SpamLearning implements LogReceiver, AutoCloseable {
      */
     public void start(
             AccountOwners owners,
+            MessageStore messages,
             StoreCopy copy,
             Executor threads,
             Executor background,
@@ -71,7 +73,7 @@ public final class SpamLearning implements LogReceiver, AutoCloseable {
             Pause pause) {
         peers.onMove(senders::listSoon);
         senders.start(
-                new LessonTurns(owners, positions, sender, background, random, meters),
+                new LessonTurns(owners, messages, positions, sender, background, random, meters),
                 copy,
                 threads,
                 rounds,
@@ -81,7 +83,9 @@ public final class SpamLearning implements LogReceiver, AutoCloseable {
     @Override
     public Ended beforeCommit(AccountId account, List<Decided> entries) {
         if (entries.stream()
-                .allMatch(it -> Verdict.of(it.before(), it.change(), it.origin()).isEmpty())) {
+                .allMatch(it ->
+                        Verdict.of(it.before(), it.change(), it.origin()).isEmpty()
+                                && !SecondHalves.include(it.before(), it.entry()))) {
             return (_, _) -> {};
         }
         positions.expect(account, entries.getFirst().before().seq());

@@ -5,13 +5,18 @@ import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.contents.ReadContents;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.Store;
 import io.culver.node.api.Topic;
 import java.util.Optional;
 
 /** Teaching the spam filter, if the node has one. */
 public record SpamTopic(
-        Optional<SpamLearning> learning, AccountOwners owners, StoreCopy copy, NodeEnvironment node)
+        Optional<SpamLearning> learning,
+        AccountOwners owners,
+        MessageStore messages,
+        StoreCopy copy,
+        NodeEnvironment node)
         implements Topic {
     public static SpamTopic of(MailboxService core, Optional<SpamFilter> filter) {
         NodeEnvironment node = core.node();
@@ -28,7 +33,7 @@ public record SpamTopic(
                                 node.random(),
                                 node.meters()));
         learning.ifPresent(core.hooks()::onCommit);
-        return new SpamTopic(learning, core.mail().owners(), core.copy(), node);
+        return new SpamTopic(learning, core.mail().owners(), store.messages(), core.copy(), node);
     }
 
     @Override
@@ -36,6 +41,7 @@ public record SpamTopic(
         learning.ifPresent(it ->
                 it.start(
                         owners,
+                        messages,
                         copy,
                         node.threads().calls(),
                         node.background(),

@@ -20,7 +20,8 @@ public enum Verdict {
 
     /**
      * The verdict of a change; absent if it teaches nothing. A copy counts like a move, as many
-     * programs move by COPY, STORE and EXPUNGE. APPEND does not: that is how mail is migrated.
+     * programs move by COPY, STORE and EXPUNGE. APPEND alone does not: that is how mail is
+     * migrated.
      */
     static Optional<Verdict> of(AccountState before, Change change, Origin origin) {
         return copyIn(change).filter(_ -> isPerson(origin)).flatMap(it -> of(before, it));
@@ -44,11 +45,17 @@ public enum Verdict {
     }
 
     private static Optional<Verdict> of(AccountState before, Change.MessagesCopied copy) {
-        Optional<SpecialUse> junk = Optional.of(SpecialUse.JUNK);
+
         Optional<SpecialUse> from =
                 DiscardedMail.kindOf(before, before.requireMailbox(copy.source()));
         Optional<SpecialUse> to =
                 DiscardedMail.kindOf(before, before.requireMailbox(copy.target()));
+        return between(from, to);
+    }
+
+    /** Of a move between mailboxes of these kinds. */
+    static Optional<Verdict> between(Optional<SpecialUse> from, Optional<SpecialUse> to) {
+        Optional<SpecialUse> junk = Optional.of(SpecialUse.JUNK);
         if (from.equals(junk)) {
             return to.isEmpty() ? Optional.of(HAM) : Optional.empty();
         }

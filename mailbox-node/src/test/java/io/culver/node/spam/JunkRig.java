@@ -133,6 +133,7 @@ public final class JunkRig implements AutoCloseable {
             isStarted = true;
             learning.start(
                     owners,
+                    store.messages(),
                     new StoreCopy(MemoryAccountStore.open().registry(), Clock.systemUTC()),
                     threads,
                     Runnable::run,

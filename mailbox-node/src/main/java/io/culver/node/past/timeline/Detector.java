@@ -38,6 +38,9 @@ final class Detector implements MailVisitor {
     private final ReplacedDrafts drafts = new ReplacedDrafts();
     private final EmailSet everDeleted = new EmailSet();
 
+    /** Uploads whose originals count as missing, until they leave the trash. */
+    private final EmailSet uploadedToTrash = new EmailSet();
+
     Detector(Bursts bursts, Crossings crossings, Reuploads reuploads) {
         this.bursts = bursts;
         this.returns = bursts.returns();
@@ -104,7 +107,9 @@ final class Detector implements MailVisitor {
         drafts.appended(at, messages);
         if (at.entry().origin() instanceof Origin.Login) {
             returns.cameBack(at, crossings.uploaded(at, mailbox, messages));
-            returns.replaced(at, reuploads.uploaded(at, mailbox, messages));
+            List<UploadMove> moves = reuploads.uploaded(at, mailbox, messages);
+            returns.replaced(at, UploadMove.originals(moves, Optional.empty()));
+            excuseDiscarded(moves);
             return;
         }
         if (at.entry().origin() instanceof Origin.Operator it && it.restoresFolder()) {
@@ -130,6 +135,9 @@ final class Detector implements MailVisitor {
             return;
         }
         List<SelectedRows> rows = it.rows();
+        if (!uploadedToTrash.isEmpty()) {
+            uploadedToTrash.removeAll(EmailSet.of(rows));
+        }
         if (!bursts.duplicates().isEmpty()
                 && DiscardedMail.kindOf(at.before(), it.targetName()).isEmpty()) {
             bursts.duplicates().removeAll(EmailSet.of(rows)); // the user wants to keep these
@@ -171,6 +179,7 @@ final class Detector implements MailVisitor {
         if (change.applyTo(Flags.NONE).contains(Flag.DELETED)) {
             halfMoves.marked(at, mailbox, uids);
             crossings.marked(at, mailbox, rows);
+            var _ = reuploads.marked(at, mailbox, rows, everDeleted);
             bursts.unmark(at, mailbox, emails);
             emails.removeAll(drafts.among(at, mailbox, rows, emails));
             var _ = new Rest(at, rows, emails).takeAll(Step.of(at, Kind.MARKED, mailbox));
@@ -209,13 +218,38 @@ final class Detector implements MailVisitor {
             Step abroad = step.with(step.key().to(it.target())).into(it.name(), Optional.empty());
             rest.take(abroad, it.originals()).ifPresent(burst -> burst.copies.addAll(it.copies()));
         }
-        EmailSet replaced = reuploads.expunged(at, mailbox, rows, everDeleted);
+        List<UploadMove> moves = reuploads.expunged(at, mailbox, rows, everDeleted);
+        EmailSet replaced = UploadMove.originals(moves, Optional.empty());
         returns.wentAbroad(at, mailbox, replaced);
         var _ = rest.take(step.with(Cause.DRAFT), replaced);
         Returns.Trashed trashed = returns.deleted(at, mailbox, rest.emails);
         var _ = rest.take(step.with(Cause.EMPTYING), trashed.recent());
         rest.takeAll(at.isExpiryIn(mailbox) ? step.with(Cause.EXPIRY) : step)
                 .ifPresent(it -> it.excused.addAll(trashed.all()));
+        excuse(uploadedToTrash.intersect(emails));
+        excuseDiscarded(moves);
+    }
+
+    /**
+     * As after MOVE, mail in Junk is not missing, and mail in Trash is missing once. The deletion
+     * keeps its row, so that it can be undone.
+     */
+    private void excuseDiscarded(List<UploadMove> moves) {
+        if (moves.isEmpty()) {
+            return;
+        }
+        excuse(UploadMove.originals(moves, Optional.of(SpecialUse.JUNK)));
+        moves.stream()
+                .filter(it -> it.to().equals(Optional.of(SpecialUse.TRASH)))
+                .forEach(it -> uploadedToTrash.add(it.upload()));
+    }
+
+    private void excuse(EmailSet emails) {
+        for (Burst it : returns.awaiting(emails)) {
+            if (it.step.deletes()) {
+                it.excused.addAll(it.open.intersect(emails));
+            }
+        }
     }
 
     /** Nobody misses the former version of a draft. */
