@@ -35,13 +35,14 @@ final class Detector implements MailVisitor {
     private final Crossings crossings;
     private final Reuploads reuploads;
     private final HalfMoves halfMoves = new HalfMoves();
-    private final ReplacedDrafts drafts = new ReplacedDrafts();
+    private final ReplacedDrafts drafts;
     private final EmailSet everDeleted = new EmailSet();
 
     /** Uploads whose originals count as missing, until they leave the trash. */
     private final EmailSet uploadedToTrash = new EmailSet();
 
-    Detector(Bursts bursts, Crossings crossings, Reuploads reuploads) {
+    Detector(Bursts bursts, Crossings crossings, Reuploads reuploads, Versions versions) {
+        this.drafts = new ReplacedDrafts(versions);
         this.bursts = bursts;
         this.returns = bursts.returns();
         this.crossings = crossings;
@@ -104,7 +105,7 @@ final class Detector implements MailVisitor {
     @Override
     public void appended(
             PastChange at, MailboxState mailbox, Uid first, List<NewMessage> messages) {
-        drafts.appended(at, messages);
+        returns.replaced(at, drafts.appended(at, mailbox, messages));
         if (at.entry().origin() instanceof Origin.Login) {
             returns.cameBack(at, crossings.uploaded(at, mailbox, messages));
             List<UploadMove> moves = reuploads.uploaded(at, mailbox, messages);

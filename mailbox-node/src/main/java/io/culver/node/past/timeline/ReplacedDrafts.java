@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the drafts that nobody misses: a program has stored a new version, or the sent message, and
- * then deleted the draft.
+ * Finds the drafts and notes that nobody misses: a program has stored a new version, or the sent
+ * message, and then deleted the draft.
  */
 final class ReplacedDrafts {
     /** The last message that each device has stored, until it has replaced a draft. */
@@ -28,11 +28,26 @@ final class ReplacedDrafts {
 
     private record Stored(EmailId email, Instant time) {}
 
-    void appended(PastChange at, List<NewMessage> messages) {
-        if (at.entry().origin() instanceof Origin.Login && messages.size() == 1) {
+    private final Versions versions;
+
+    ReplacedDrafts(Versions versions) {
+        this.versions = versions;
+    }
+
+    static boolean isDraft(NewMessage message, MailboxState mailbox) {
+        return message.flags().contains(Flag.DRAFT)
+                || DiscardedMail.roleOf(mailbox).equals(Optional.of(SpecialUse.DRAFTS));
+    }
+
+    /** Returns the old versions that were deleted just before. */
+    EmailSet appended(PastChange at, MailboxState mailbox, List<NewMessage> messages) {
+        EmailSet old = versions.uploaded(at, mailbox, messages);
+        replaced.addAll(old);
+        if (old.isEmpty() && at.entry().origin() instanceof Origin.Login && messages.size() == 1) {
             stored.values().removeIf(it -> isOld(it, at));
             stored.put(Device.of(at.entry()), new Stored(messages.getFirst().email(), at.time()));
         }
+        return old;
     }
 
     private static boolean isOld(Stored it, PastChange at) {
@@ -45,17 +60,16 @@ final class ReplacedDrafts {
             NewMessage message = NewMessage.all(rows).getFirst();
             Device device = Device.of(at.entry());
             Stored newer = stored.get(device);
-            boolean isDraft =
-                    message.flags().contains(Flag.DRAFT)
-                            || DiscardedMail.roleOf(mailbox).equals(Optional.of(SpecialUse.DRAFTS));
-            if (isDraft
+            if (isDraft(message, mailbox)
                     && newer != null
                     && !isOld(newer, at)
                     && !newer.email.equals(message.email())
                     && replaced.add(message.email())) {
                 stored.remove(device);
+                versions.forget(newer.email);
             }
         }
+        replaced.addAll(versions.deleted(at, mailbox, rows, emails.minus(replaced)));
         return emails.intersect(replaced);
     }
 }

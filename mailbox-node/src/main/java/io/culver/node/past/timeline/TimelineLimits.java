@@ -22,6 +22,15 @@ public final class TimelineLimits {
     /** How soon after storing a message a program deletes the draft that it replaces. */
     static final Duration DRAFT_TIME = Duration.ofSeconds(30);
 
+    /** Notes or drafts that a program saves at once. */
+    static final int VERSIONS = 50;
+
+    /**
+     * Reads of their headers in one replay, each of up to 32. Further old versions count as
+     * deleted.
+     */
+    static final int VERSION_READS = 500;
+
     /** Pairs of device and target whose copies out of one mailbox are remembered. */
     static final int COPIES = 100;
 
