@@ -300,7 +300,10 @@ public final class FrontendLimits {
     /** How long a command may continue after its session had to end. */
     public static final Duration LAST_COMMAND = Duration.ofMillis(500);
 
-    /** The depth of search keys: they are parsed recursively. RFC 9051 §6.4.4 */
+    /**
+     * The depth of search keys, without OR and parentheses around one key: they are evaluated
+     * recursively. RFC 9051 §6.4.4
+     */
     public static final int SEARCH_DEPTH = 32;
 
     /** The keys of one SEARCH; to search for more messages, clients can use a set of UIDs. */

@@ -125,8 +125,13 @@ public final class ArgumentReader extends CommandCursor {
 
     public ArgumentReader close() {
         depth--;
-        var _ = token(')', ")");
+        closeUncounted();
         return this;
+    }
+
+    /** Closes a parenthesis that was not read by {@link #open}. */
+    public void closeUncounted() {
+        var _ = token(')', ")");
     }
 
     /** Elements in parentheses, separated by spaces; may be empty. */

@@ -11,17 +11,26 @@ import io.culver.imap.wire.MessageSet;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.SearchCriteria;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 
 /** Parses the keys of one search, within bounds for their number and nesting. RFC 9051 §6.4.4 */
 final class SearchKeyParser implements SearchKey.KeyReader {
 
+    /** Some programs write each alternative as {@code (OR (key) (…))}. */
+    private static final int GROUPS_PER_KEY = 4;
+
     private final Registry<SearchKey> searchKeys;
     private boolean showsModSeq;
     private boolean isFuzzy;
     private int count;
-    private int depth;
+    private int groups;
+    private int recursion;
+
+    /** The depth of the key that NOT or FUZZY has just read. */
+    private int innerDepth;
 
     SearchKeyParser(Registry<SearchKey> searchKeys) {
         this.searchKeys = searchKeys;
@@ -57,19 +66,91 @@ final class SearchKeyParser implements SearchKey.KeyReader {
      */
     @Override
     public Criterion read(ArgumentReader in) {
-        if (++count > FrontendLimits.SEARCH_KEYS || ++depth > FrontendLimits.SEARCH_DEPTH) {
-            throw new MailException(MailError.LIMIT, "too many or too deeply nested search keys");
+        require(++recursion <= FrontendLimits.SEARCH_DEPTH);
+        // A list of alternatives is a chain of ORs and parentheses, which is read without
+        // recursion.
+        Deque<Group> open = new ArrayDeque<>();
+        Parsed key = firstKey(in, open);
+        while (!open.isEmpty()) {
+            Group group = open.getFirst();
+            group.keys.add(key);
+            key = continues(group, in) ? firstKey(in, open) : open.pop().close();
         }
-        Criterion key = in.isNext('(') ? list(in) : in.isSetNext() ? numbers(in) : named(in);
-        depth--;
-        return key;
+        recursion--;
+        innerDepth = key.depth;
+        return key.criterion();
     }
 
-    private Criterion list(ArgumentReader in) {
-        in.open();
-        Criterion keys = readAll(in);
-        in.close();
-        return keys;
+    /** Opens groups up to a key that is none. */
+    private Parsed firstKey(ArgumentReader in, Deque<Group> open) {
+        while (in.isNext('(') || in.isKeywordNext("OR")) {
+            require(++groups <= GROUPS_PER_KEY * FrontendLimits.SEARCH_KEYS);
+            boolean isOr = !in.accept('(') && in.acceptKeyword("OR");
+            if (isOr) {
+                in.space();
+            }
+            open.push(new Group(isOr, new ArrayList<>()));
+        }
+        require(++count <= FrontendLimits.SEARCH_KEYS);
+        innerDepth = 0;
+        Criterion key = in.isSetNext() ? numbers(in) : named(in);
+        return new Parsed(List.of(key), innerDepth + 1);
+    }
+
+    /** Reads what follows a key of a group. */
+    private static boolean continues(Group group, ArgumentReader in) {
+        if (group.isOr) {
+            if (group.keys.size() == 1) {
+                in.space();
+            }
+            return group.keys.size() == 1;
+        }
+        if (in.accept(' ')) {
+            return true;
+        }
+        in.closeUncounted();
+        return false;
+    }
+
+    private static void require(boolean isWithinLimits) {
+        if (!isWithinLimits) {
+            throw new MailException(MailError.LIMIT, "too many or too deeply nested search keys");
+        }
+    }
+
+    /** An OR, or keys in parentheses. */
+    private record Group(boolean isOr, List<Parsed> keys) {
+        Parsed close() {
+            int depth = keys.stream().mapToInt(Parsed::depth).max().orElseThrow();
+            if (isOr || keys.size() == 1) {
+                return new Parsed(
+                        keys.stream().flatMap(it -> it.alternatives.stream()).toList(), depth);
+            }
+            List<Criterion> each = keys.stream().map(Parsed::criterion).toList();
+            return new Parsed(List.of(view -> all(each, view)), depth + 1);
+        }
+    }
+
+    private record Parsed(List<Criterion> alternatives, int depth) {
+        Parsed {
+            require(depth <= FrontendLimits.SEARCH_DEPTH);
+        }
+
+        Criterion criterion() {
+            return alternatives.size() == 1
+                    ? alternatives.getFirst()
+                    : view -> any(alternatives, view);
+        }
+    }
+
+    /** A balanced tree, which nodes of all versions accept. */
+    private static SearchCriteria any(List<Criterion> keys, MessageResolver view) {
+        int half = keys.size() / 2;
+        return half == 0
+                ? keys.getFirst().resolve(view)
+                : new SearchCriteria.Or(
+                        any(keys.subList(0, half), view),
+                        any(keys.subList(half, keys.size()), view));
     }
 
     /** Message numbers, even in UID SEARCH. RFC 9051 §6.4.9 */

@@ -19,7 +19,6 @@ import io.culver.model.SearchCriteria.Header;
 import io.culver.model.SearchCriteria.InUids;
 import io.culver.model.SearchCriteria.Not;
 import io.culver.model.SearchCriteria.On;
-import io.culver.model.SearchCriteria.Or;
 import io.culver.model.SearchCriteria.Since;
 import java.util.List;
 import java.util.function.Function;
@@ -38,8 +37,7 @@ public final class SearchKeys implements Extension {
         recent(grammar);
         grammar.searchKey(StandardKey.withoutArguments("ALL", view -> new SearchCriteria.All()))
                 .searchKey(new StandardKey("UID", SearchKeys::uids))
-                .searchKey(new StandardKey("NOT", SearchKeys::not))
-                .searchKey(new StandardKey("OR", SearchKeys::or));
+                .searchKey(new StandardKey("NOT", SearchKeys::not));
     }
 
     private static void flags(Grammar grammar) {
@@ -109,13 +107,6 @@ public final class SearchKeys implements Extension {
     private static Criterion not(ArgumentReader in, KeyReader keys) {
         Criterion key = keys.read(in.space());
         return view -> new Not(key.resolve(view));
-    }
-
-    /** {@code "OR" SP search-key SP search-key} */
-    private static Criterion or(ArgumentReader in, KeyReader keys) {
-        Criterion left = keys.read(in.space());
-        Criterion right = keys.read(in.space());
-        return view -> new Or(left.resolve(view), right.resolve(view));
     }
 
     /** {@code "HEADER" SP header-fld-name SP astring} */

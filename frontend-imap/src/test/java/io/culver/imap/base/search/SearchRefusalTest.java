@@ -23,20 +23,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SearchRefusalTest {
 
     private static final int DEPTH = FrontendLimits.SEARCH_DEPTH;
+    private static final int KEYS = FrontendLimits.SEARCH_KEYS;
 
     static Stream<String> largest() {
         return Stream.of(
                 "NOT ".repeat(DEPTH - 1) + "ALL",
-                "OR ALL ".repeat(DEPTH - 1) + "ALL",
-                "(".repeat(DEPTH - 1) + "ALL" + ")".repeat(DEPTH - 1),
+                "OR ALL ".repeat(KEYS - 1) + "ALL",
+                "OR ".repeat(KEYS - 1) + "ALL" + " ALL".repeat(KEYS - 1),
+                "(OR (ALL) ".repeat(KEYS - 1) + "ALL" + ")".repeat(KEYS - 1),
+                "(ALL ".repeat(DEPTH - 1) + "ALL" + ")".repeat(DEPTH - 1),
                 "ALL" + " ALL".repeat(FrontendLimits.SEARCH_KEYS - 1));
     }
 
     static Stream<String> tooLarge() {
         return Stream.of(
                 "NOT ".repeat(DEPTH) + "ALL",
-                "OR ALL ".repeat(DEPTH) + "ALL",
-                "(".repeat(DEPTH) + "ALL" + ")".repeat(DEPTH),
+                "OR ALL ".repeat(KEYS) + "ALL",
+                "OR 1 ".repeat(5_000) + "1",
+                "(ALL ".repeat(DEPTH) + "ALL" + ")".repeat(DEPTH),
                 "(".repeat(60_000),
                 "NOT ".repeat(15_000) + "nonsense",
                 "ALL" + " ALL".repeat(FrontendLimits.SEARCH_KEYS));
