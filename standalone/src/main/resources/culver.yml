@@ -65,6 +65,12 @@ culver:
     # longer, the process closes them faster. In a cluster, set this to a front end's connections divided by
     # that rate: 200 for 10,000 connections.
     drain-seconds: 10
+    # How often an idling client gets a sign of life, 10s to 29m. Each one wakes a phone, so one user's connections
+    # get theirs together. Keep it below the idle timeout of load balancers and routers.
+    heartbeat: 2m
+    # Capabilities that are not announced, as first aid for a program that stumbles over one. Comma-separated, such
+    # as `COMPRESS, QRESYNC`. Their commands still work.
+    hidden-capabilities: ""
 
   http:
     # Whether a process with all roles serves the HTTP API and the console. The role `frontend-http` always does.

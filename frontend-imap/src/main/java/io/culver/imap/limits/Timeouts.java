@@ -33,4 +33,9 @@ public record Timeouts(
                     FrontendLimits.HEARTBEAT,
                     FrontendLimits.STALL,
                     FrontendLimits.PROGRESS);
+
+    public Timeouts withHeartbeat(Duration interval) {
+        return new Timeouts(
+                clientHello, tlsHandshake, login, autologout, interval, stall, progress);
+    }
 }

@@ -3,7 +3,9 @@ package io.culver.imap.netty;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.session.Input;
 import io.netty.util.concurrent.EventExecutor;
+import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -15,12 +17,19 @@ import java.util.function.Consumer;
  */
 final class ConnectionTimers {
 
+    /**
+     * Looks at a client within the time of autologout. A timer for each command would cost more.
+     */
+    private static final int CHECKS = 15;
+
     private final EventExecutor eventLoop;
     private final Timeouts timeouts;
     private final Consumer<Input> inputs;
     private final BooleanSupplier isBusy;
+    private final Clock clock;
     private Future<?> next;
-    private long silentBeats;
+    private Optional<Future<?>> heartbeat = Optional.empty();
+    private int silentChecks;
 
     /**
      * @param isBusy whether a command of the client runs or waits: the client does not count as
@@ -30,7 +39,9 @@ final class ConnectionTimers {
             EventExecutor eventLoop,
             Timeouts timeouts,
             Consumer<Input> inputs,
-            BooleanSupplier isBusy) {
+            BooleanSupplier isBusy,
+            Clock clock) {
+        this.clock = clock;
         this.eventLoop = eventLoop;
         this.timeouts = timeouts;
         this.inputs = inputs;
@@ -42,41 +53,57 @@ final class ConnectionTimers {
         return after(timeouts.login(), () -> inputs.accept(new Input.TimedOut()));
     }
 
-    /** Begins to measure silence. */
-    void loggedIn() {
-        next.cancel(false);
-        next = after(timeouts.heartbeat(), this::beat);
+    /**
+     * Begins to measure silence.
+     *
+     * @param user the same number at all front ends
+     */
+    void loggedIn(int user) {
+        stop();
+        next = after(timeouts.autologout().dividedBy(CHECKS), this::check);
+        beatAfter(Duration.ZERO, user);
     }
 
     /** Begins another login deadline. */
     void loggedOut() {
-        next.cancel(false);
+        stop();
         next = loginDeadline();
     }
 
     /** Must be called when the client has sent something. */
     void heard() {
-        silentBeats = 0;
+        silentChecks = 0;
     }
 
     void stop() {
         next.cancel(false);
+        heartbeat.ifPresent(it -> it.cancel(false));
     }
 
-    private void beat() {
-        if (isBusy.getAsBoolean()) {
-            silentBeats = 0;
-        } else {
-            silentBeats++;
-            inputs.accept(isSilentForLong() ? new Input.TimedOut() : new Input.Heartbeat());
+    /** The first check may follow the last input at once. */
+    private void check() {
+        silentChecks = isBusy.getAsBoolean() ? 0 : silentChecks + 1;
+        next = after(timeouts.autologout().dividedBy(CHECKS), this::check);
+        if (silentChecks > CHECKS) {
+            inputs.accept(new Input.TimedOut());
         }
-        next = after(timeouts.heartbeat(), this::beat);
     }
 
-    /** Ignores the first beat, which may follow the last input at once. */
-    private boolean isSilentForLong() {
-        Duration silent = timeouts.heartbeat().multipliedBy(silentBeats - 1);
-        return silent.compareTo(timeouts.autologout()) >= 0;
+    /**
+     * All connections of a user beat at the same times of the clock, so that a phone wakes once.
+     */
+    private void beatAfter(Duration least, int user) {
+        long wait =
+                Math.floorMod(
+                        user - clock.millis() - least.toMillis(), timeouts.heartbeat().toMillis());
+        heartbeat = Optional.of(after(least.plusMillis(wait), () -> beat(user)));
+    }
+
+    private void beat(int user) {
+        beatAfter(timeouts.heartbeat().dividedBy(2), user); // a timer may be slightly early
+        if (!isBusy.getAsBoolean()) {
+            inputs.accept(new Input.Heartbeat());
+        }
     }
 
     private Future<?> after(Duration time, Runnable task) {

@@ -98,7 +98,12 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
         this.layers = new TransportLayers(channel, server, decoder);
         this.disconnects = new DisconnectProbe(channel, layers);
         this.timers =
-                new ConnectionTimers(channel.eventLoop(), timeouts, this::interrupt, queue::isBusy);
+                new ConnectionTimers(
+                        channel.eventLoop(),
+                        timeouts,
+                        this::interrupt,
+                        queue::isBusy,
+                        server.clock());
     }
 
     /** Adds the handlers to the channel's pipeline. */
@@ -280,11 +285,12 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
         if (!isTrusted && handler.isLoggedIn()) {
             isTrusted = true;
             // Before the client reads that it is logged in: it may send a large message next.
-            channel.eventLoop().execute(this::trust);
+            int user = handler.userHash();
+            channel.eventLoop().execute(() -> trust(user));
         }
     }
 
-    private void trust() {
+    private void trust(int user) {
         server.unauthenticated().remove(this);
         decoder.trust();
         if (server.sessions().grammar().dialect().isLineByLine()) {
@@ -293,7 +299,7 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
             channel.pipeline()
                     .addLast(new FlushConsolidationHandler(FrontendLimits.QUEUED_COMMANDS, true));
         }
-        timers.loggedIn();
+        timers.loggedIn(user);
         channel.pipeline().fireUserEventTriggered(Resume.READING);
     }
 

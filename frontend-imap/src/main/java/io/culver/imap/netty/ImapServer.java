@@ -97,7 +97,8 @@ public final class ImapServer implements AutoCloseable {
                         new UnauthenticatedConnections(admission.connectionsBeforeLogin()),
                         timeouts,
                         uploads,
-                        sessionThreads);
+                        sessionThreads,
+                        clock);
         meters.gaugeCollectionSize("imap_connections", List.of(), connections);
         log.atDebug().addKeyValue("transport", isNative ? "epoll" : "nio").log("Network is ready");
     }

@@ -3,6 +3,7 @@ package io.culver.imap.netty;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
 import io.culver.imap.session.SessionContext;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -17,11 +18,18 @@ record ServerContext(
         UnauthenticatedConnections unauthenticated,
         Timeouts timeouts,
         UploadConfig uploads,
-        Executor threads) {
+        Executor threads,
+        Clock clock) {
 
     /** The same server with sessions of another protocol. */
     ServerContext with(SessionContext others) {
         return new ServerContext(
-                others, certificates, unauthenticated, timeouts, UploadConfig.STANDARD, threads);
+                others,
+                certificates,
+                unauthenticated,
+                timeouts,
+                UploadConfig.STANDARD,
+                threads,
+                clock);
     }
 }

@@ -55,6 +55,13 @@ public final class InputHandler {
         return session.isLoggedIn();
     }
 
+    /** The same in all processes, and evenly spread over users. */
+    public int userHash() {
+        return session.state() instanceof State.LoggedIn it
+                ? it.account().identity().account().value().hashCode()
+                : 0;
+    }
+
     /** Whether {@link #on} will wait for nothing, if this many octets can be written at once. */
     public boolean isReady(Input input, long room) {
         return input instanceof Input.Line line
@@ -144,8 +151,6 @@ public final class InputHandler {
                 out.send(Status.bye("Disconnected for inactivity"));
             }
             ending.end();
-        } else {
-            sendHeartbeat(out);
         }
     }
 

@@ -2,6 +2,7 @@ package io.culver.standalone.config;
 
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 
 /** The IMAP server of a front end. */
 @Singleton
@@ -21,4 +22,6 @@ public record ImapSettings(
         @Property(name = "culver.imap.tls-ended-by") String tlsEndedBy,
         @Property(name = "culver.imap.client-address-from") String clientAddressFrom,
         @Property(name = "culver.imap.drain-seconds") int drainSeconds,
-        @Property(name = "culver.imap.drain-per-second") int drainPerSecond) {}
+        @Property(name = "culver.imap.drain-per-second") int drainPerSecond,
+        @Property(name = "culver.imap.heartbeat") Duration heartbeat,
+        @Property(name = "culver.imap.hidden-capabilities") String hiddenCapabilities) {}

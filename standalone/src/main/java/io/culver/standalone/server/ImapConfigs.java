@@ -70,12 +70,20 @@ final class ImapConfigs {
                 login,
                 proxies,
                 admission(limits, throttle),
-                Timeouts.STANDARD,
+                Timeouts.STANDARD.withHeartbeat(heartbeat(settings.heartbeat())),
                 uploads(limits.messageMebibytes(), settings.literalPlus()),
                 messageLimits(limits),
                 drain(settings),
                 NameForm.STANDARD,
                 Optional.empty());
+    }
+
+    /** Programs renew IDLE after 29 minutes at the latest. RFC 2177 */
+    private static Duration heartbeat(Duration interval) {
+        if (interval.toSeconds() < 10 || interval.compareTo(Duration.ofMinutes(29)) > 0) {
+            throw new ConfigurationException("culver.imap.heartbeat must be 10s to 29m");
+        }
+        return interval;
     }
 
     private static Proxies proxies(ImapSettings settings) {

@@ -39,7 +39,9 @@ class ConfigFileTest {
                     "",
                     "",
                     10,
-                    50);
+                    50,
+                    Duration.ofMinutes(2),
+                    "");
 
     private static final String ALL =
             """
@@ -48,7 +50,7 @@ class ConfigFileTest {
               store: cassandra
               data: /srv
               warm-up: false
-              imap: {address: "::1", port: 1, tls-port: 2, certificate: c, key: k, certificates: d, forward-secrecy-only: true, insecure-plaintext-login: true, literal-plus: false, unauthenticate: false, i18nlevel: true, proxy-protocol-from: "::2", tls-ended-by: "::3", client-address-from: "::4", drain-seconds: 5, drain-per-second: 7}
+              imap: {address: "::1", port: 1, tls-port: 2, certificate: c, key: k, certificates: d, forward-secrecy-only: true, insecure-plaintext-login: true, literal-plus: false, unauthenticate: false, i18nlevel: true, proxy-protocol-from: "::2", tls-ended-by: "::3", client-address-from: "::4", drain-seconds: 5, drain-per-second: 7, heartbeat: 20s, hidden-capabilities: ID}
               lmtp:
                 enabled: true
                 address: l
@@ -289,8 +291,24 @@ class ConfigFileTest {
     private static void assertFrontEnds(Settings settings) {
         assertEquals(
                 new ImapSettings(
-                        "::1", 1, 2, "c", "k", "d", true, true, false, false, true, "::2", "::3",
-                        "::4", 5, 7),
+                        "::1",
+                        1,
+                        2,
+                        "c",
+                        "k",
+                        "d",
+                        true,
+                        true,
+                        false,
+                        false,
+                        true,
+                        "::2",
+                        "::3",
+                        "::4",
+                        5,
+                        7,
+                        seconds(20),
+                        "ID"),
                 settings.imap());
         assertEquals(
                 new LmtpSettings(true, "l", 9, "s", "p", "t", "x", true, "r"), settings.lmtp());
