@@ -48,7 +48,8 @@ public record ImapConfig(
         MessageLimitConfig messageLimits,
         DrainConfig drain,
         NameForm names,
-        Optional<String> jmapSession) {
+        Optional<String> jmapSession,
+        List<String> hiddenCapabilities) {
 
     public ImapConfig {
         if (insecureLogin && !bindAddress.isLoopbackAddress()) {
@@ -91,7 +92,8 @@ public record ImapConfig(
                 messageLimits,
                 drain,
                 NameForm.STANDARD,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     public ImapConfig with(NameForm other) {
@@ -115,6 +117,7 @@ public record ImapConfig(
                 messageLimits,
                 drain,
                 other,
-                session);
+                session,
+                hiddenCapabilities);
     }
 }

@@ -12,7 +12,9 @@ import io.culver.model.ThreadAlgorithm;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -214,6 +216,25 @@ public final class Grammar {
         return capability(
                 "AUTH=" + mechanism.name(),
                 session -> session.canLogIn() && mechanism.isOffered(session));
+    }
+
+    /**
+     * Announces a capability no more. A name without a value, such as {@code THREAD}, stands for
+     * all its values.
+     *
+     * @throws IllegalArgumentException if there is none, or if clients need it to connect safely
+     */
+    public void hide(String name) {
+        String upper = name.toUpperCase(Locale.ROOT);
+        if (Set.of("IMAP4REV1", "STARTTLS", "LOGINDISABLED").contains(upper)) {
+            throw new IllegalArgumentException(
+                    "culver.imap.hidden-capabilities has " + name + ", which clients need");
+        }
+        if (!capabilities.removeIf(
+                it -> (it.atom().toUpperCase(Locale.ROOT) + "=").startsWith(upper + "="))) {
+            throw new IllegalArgumentException(
+                    "culver.imap.hidden-capabilities has " + name + ", which is not announced");
+        }
     }
 
     /** The capabilities of a session, in the order of the extensions. */

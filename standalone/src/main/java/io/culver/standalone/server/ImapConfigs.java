@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
 /** Makes the front end's configuration from {@code culver.imap} and {@code culver.limits}. */
 final class ImapConfigs {
@@ -75,7 +76,11 @@ final class ImapConfigs {
                 messageLimits(limits),
                 drain(settings),
                 NameForm.STANDARD,
-                Optional.empty());
+                Optional.empty(),
+                Pattern.compile("[,\\s]+")
+                        .splitAsStream(settings.hiddenCapabilities())
+                        .filter(it -> !it.isEmpty())
+                        .toList());
     }
 
     /** Programs renew IDLE after 29 minutes at the latest. RFC 2177 */
