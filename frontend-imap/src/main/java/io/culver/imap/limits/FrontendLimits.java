@@ -161,6 +161,12 @@ public final class FrontendLimits {
     /** How long a client may stop reading, or pause while it sends a message. */
     public static final Duration STALL = Duration.ofMinutes(5);
 
+    /**
+     * What the kernel may hold back for a client. It would take megabytes, and a slow reader would
+     * seem to have stopped.
+     */
+    public static final long UNSENT_OCTETS = 128 << 10;
+
     /** The interval of checks whether the files of certificates have changed. */
     public static final Duration CERTIFICATE_CHECK = Duration.ofSeconds(10);
 

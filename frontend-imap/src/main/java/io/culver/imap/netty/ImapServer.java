@@ -23,6 +23,7 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -139,6 +140,14 @@ public final class ImapServer implements AutoCloseable {
                                 new ChannelInitializer<>() {
                                     @Override
                                     protected void initChannel(Channel channel) {
+                                        if (isNative) {
+                                            var _ =
+                                                    channel.config()
+                                                            .setOption(
+                                                                    EpollChannelOption
+                                                                            .TCP_NOTSENT_LOWAT,
+                                                                    FrontendLimits.UNSENT_OCTETS);
+                                        }
                                         connect(channel, isImplicitTls, served);
                                     }
                                 })
