@@ -303,8 +303,9 @@ culver:
     # Unauthenticated connections of all clients. If there are more, the oldest is closed.
     connections-before-login: 5000
     # Connections of one user to this front end: in total, and from one address (one /64 with IPv6).
-    connections-per-user: 60
-    connections-per-user-and-address: 20
+    # At a limit, a new one displaces one that has been silent for two minutes, outside IDLE and NOTIFY.
+    connections-per-user: 100
+    connections-per-user-and-address: 40
     # How many commands one user may send in a second. Further commands wait.
     commands-per-second: 100
     # How many commands a user may send at once after a pause.

@@ -41,4 +41,14 @@ public interface UserConnection {
 
     /** Ends the connection; only the first call has an effect. */
     void end();
+
+    /** It runs a command, or waits for news. */
+    default void use() {}
+
+    /**
+     * It waits for the next command.
+     *
+     * @param disconnect is called on any thread if a new connection needs its place
+     */
+    default void rest(Runnable disconnect) {}
 }

@@ -1,6 +1,7 @@
 package io.culver.imap.admission;
 
 import io.culver.imap.limits.ClientLimit;
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -9,7 +10,11 @@ import io.culver.model.Network;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -32,44 +37,52 @@ final class Users {
         this.hits = hits;
     }
 
-    /**
-     * @param connections the number of connections from each client
-     */
-    private record User(
-            TokenBucket commands, Semaphore searches, Map<Network, Integer> connections) {
+    private record User(TokenBucket commands, Semaphore searches, List<Counted> connections) {}
 
-        int total() {
-            return connections.values().stream().mapToInt(Integer::intValue).sum();
-        }
-    }
-
-    /** Counts a connection; empty if the user has too many. */
+    /** Counts a connection; empty if the user has too many that are in use. */
     synchronized Optional<UserConnection> admit(LoginName name, InetAddress address) {
         User user = loggedIn.computeIfAbsent(name, _ -> newUser());
         Network client = Network.ofClient(address);
-        int ofClient = user.connections().getOrDefault(client, 0);
-        if (user.total() >= config.connectionsPerUser()
-                || ofClient >= config.connectionsPerUserAndAddress()) {
+        List<Counted> ofClient =
+                user.connections.stream().filter(it -> it.client.equals(client)).toList();
+        if (!makeRoom(ofClient, config.connectionsPerUserAndAddress())
+                || !makeRoom(user.connections, config.connectionsPerUser())) {
             return Optional.empty();
         }
-        user.connections().put(client, ofClient + 1);
-        return Optional.of(new Counted(name, address, client, user));
+        var connection = new Counted(name, address, client, user);
+        user.connections.add(connection);
+        return Optional.of(connection);
+    }
+
+    /**
+     * At the limit, ends the connection that has been silent longest. Sleeping devices leave theirs
+     * open.
+     */
+    private boolean makeRoom(List<Counted> connections, int limit) {
+        if (connections.size() < limit) {
+            return true;
+        }
+        Counted oldest =
+                Collections.min(connections, Comparator.comparingLong(it -> it.silentSince));
+        if (oldest.silentSince > clock.millis() - FrontendLimits.SILENT.toMillis()) {
+            return false;
+        }
+        oldest.user.connections.remove(oldest);
+        oldest.disconnect.run();
+        return true;
     }
 
     private User newUser() {
         var commands = new TokenBucket(clock, config.commandsPerSecond(), config.commandBurst());
         var searches = new Semaphore(config.searchesPerUser(), true); // fair: first in, first out
-        return new User(commands, searches, new HashMap<>(2));
+        return new User(commands, searches, new ArrayList<>(2));
     }
 
-    private synchronized void release(LoginName name, Network client) {
-        loggedIn.computeIfPresent(
-                name,
-                (_, user) -> {
-                    user.connections()
-                            .computeIfPresent(client, (_, count) -> count > 1 ? count - 1 : null);
-                    return user.connections().isEmpty() ? null : user;
-                });
+    private synchronized void release(Counted connection) {
+        List<Counted> others = connection.user.connections;
+        if (others.remove(connection) && others.isEmpty()) {
+            loggedIn.remove(connection.name);
+        }
     }
 
     private final class Counted implements UserConnection {
@@ -78,7 +91,8 @@ final class Users {
         private final InetAddress address;
         private final Network client;
         private final User user;
-        private boolean hasEnded; // used by one thread at a time, the session's
+        private volatile long silentSince = Long.MAX_VALUE;
+        private volatile Runnable disconnect = () -> {};
 
         Counted(LoginName name, InetAddress address, Network client, User user) {
             this.name = name;
@@ -122,10 +136,18 @@ final class Users {
 
         @Override
         public void end() {
-            if (!hasEnded) {
-                hasEnded = true;
-                release(name, client);
-            }
+            release(this);
+        }
+
+        @Override
+        public void use() {
+            silentSince = Long.MAX_VALUE;
+        }
+
+        @Override
+        public void rest(Runnable end) {
+            disconnect = end;
+            silentSince = clock.millis();
         }
     }
 }

@@ -204,10 +204,16 @@ public final class FrontendLimits {
     public static final int CONNECTIONS_BEFORE_LOGIN = 5_000;
 
     /** The connections of a user: mail programs keep about five on each device. */
-    public static final int CONNECTIONS_PER_USER = 60;
+    public static final int CONNECTIONS_PER_USER = 100;
 
     /** The connections of a user from one address. */
-    public static final int CONNECTIONS_PER_USER_AND_ADDRESS = 20;
+    public static final int CONNECTIONS_PER_USER_AND_ADDRESS = 40;
+
+    /**
+     * At these limits, a connection gives way that has been silent for this long, and does not wait
+     * for news.
+     */
+    public static final Duration SILENT = Duration.ofMinutes(2);
 
     /** The commands of a user over a longer time. */
     public static final int COMMANDS_PER_SECOND = 100;

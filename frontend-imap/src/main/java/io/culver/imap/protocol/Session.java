@@ -170,6 +170,10 @@ public final class Session {
         isCompressed = false;
     }
 
+    public UserConnection connection() {
+        return login.connection;
+    }
+
     /** Counts a command; returns how long the next command must wait. */
     public Duration countCommand() {
         boolean isFree = login.isCommandFree;

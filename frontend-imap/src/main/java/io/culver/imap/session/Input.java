@@ -52,6 +52,9 @@ public sealed interface Input {
     /** There are too many unauthenticated connections, and this is the oldest. */
     record CrowdedOut() implements Input {}
 
+    /** The user has too many connections, and this one has been silent longest. */
+    record Displaced() implements Input {}
+
     /** It is time to send a response to a silent client. */
     record Heartbeat() implements Input {}
 

@@ -79,6 +79,9 @@ public final class InputHandler {
         var out = new Responder(writer, session.grammar().dialect());
         try {
             boolean wasLoggedIn = session.isLoggedIn();
+            if (input instanceof Input.Line || input instanceof Input.LiteralAnnounced) {
+                session.connection().use();
+            }
             handle(input, out);
             if (!wasLoggedIn && session.isLoggedIn()) {
                 dialogue.update();
@@ -95,6 +98,10 @@ public final class InputHandler {
         } else {
             login.update(session);
             changes.update();
+            if ((input instanceof Input.Line || input instanceof Input.Resumed)
+                    && !changes.isListening(commands.activity())) {
+                session.connection().rest(() -> channel.enqueue(new Input.Displaced()));
+            }
         }
     }
 
@@ -115,6 +122,10 @@ public final class InputHandler {
             case Input.AnnouncementDue() -> changes.due(commands.activity(), out);
             case Input.Resumed() -> commands.resume(out);
             case Input.CrowdedOut() -> crowdOut(out);
+            case Input.Displaced() ->
+                    ending.disconnect(
+                            Status.bye(Code.LIMIT, "Too many connections; this one was silent"),
+                            out);
             case Input.Heartbeat() -> sendHeartbeat(out);
             case Input.TimedOut() -> timeOut(out);
             case Input.LoginEnded ended -> endLogin(ended, out);

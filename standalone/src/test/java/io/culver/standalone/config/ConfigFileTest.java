@@ -154,7 +154,7 @@ class ConfigFileTest {
                     settings.login());
             assertEquals(
                     new LimitSettings(
-                            "127.0.0.0/8, ::1", 120, 5000, 60, 20, 100, 1000, 2, 50, 0, 0),
+                            "127.0.0.0/8, ::1", 120, 5000, 100, 40, 100, 1000, 2, 50, 0, 0),
                     settings.limits());
             assertEquals(new ThrottleSettings(seconds(2), seconds(15), 1, 20), settings.throttle());
             assertEquals(
