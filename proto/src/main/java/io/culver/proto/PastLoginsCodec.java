@@ -16,6 +16,7 @@ public final class PastLoginsCodec {
                 .setFirst(logins.first().toEpochMilli())
                 .setLast(logins.last().toEpochMilli())
                 .setCount(logins.count())
+                .setRepeats(logins.repeats())
                 .setSending(logins.client().isSending())
                 .build();
     }
@@ -28,6 +29,7 @@ public final class PastLoginsCodec {
                 message.getFailure(),
                 Instant.ofEpochMilli(message.getFirst()),
                 Instant.ofEpochMilli(message.getLast()),
-                message.getCount());
+                message.getCount(),
+                message.getRepeats());
     }
 }

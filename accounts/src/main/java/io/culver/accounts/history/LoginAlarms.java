@@ -59,7 +59,7 @@ final class LoginAlarms {
                 before.stream()
                         .filter(it -> !it.isSuccess() && it.last().isAfter(yesterday))
                         .filter(it -> !known.contains(network(it)))
-                        .mapToLong(PastLogins::count)
+                        .mapToLong(it -> it.count() - it.repeats())
                         .sum();
         Map<LoginAlarm.Kind, String> reasons = new EnumMap<>(LoginAlarm.Kind.class);
         if (guesses >= LoginHistoryLimits.ALARMING_GUESSES) {

@@ -50,6 +50,7 @@ public final class LoginHistory {
     private final RandomGenerator random;
     private final LoginAlarms alarms;
     private final UnrecordedLogins unrecorded;
+    private final WrongPasswords wrongPasswords;
     private final Cache<Kind, Repeated> successes;
     private final Cache<Kind, Repeated> failures;
     private volatile AlarmReceiver receiver = (_, _) -> () -> {};
@@ -88,6 +89,7 @@ public final class LoginHistory {
             MeterRegistry meters) {
         alarms = new LoginAlarms(countries, meters);
         unrecorded = new UnrecordedLogins(clock, meters);
+        wrongPasswords = new WrongPasswords(random);
         this.histories = store.logins();
         this.directory = store.directory();
         this.background = background;
@@ -129,8 +131,10 @@ public final class LoginHistory {
         private Instant first = Instant.MIN;
         private Instant last = Instant.MIN;
         private long count;
+        private long repeats;
 
-        synchronized void add(Instant time) {
+        synchronized void add(Instant time, boolean isRepeat) {
+            repeats += isRepeat ? 1 : 0;
             first = count == 0 ? time : first;
             last = time;
             count++;
@@ -138,7 +142,7 @@ public final class LoginHistory {
 
         synchronized PastLogins of(Kind kind) {
             return new PastLogins(
-                    kind.client(), kind.credential(), kind.failure(), first, last, count);
+                    kind.client(), kind.credential(), kind.failure(), first, last, count, repeats);
         }
     }
 
@@ -152,7 +156,8 @@ public final class LoginHistory {
                             identity.user(),
                             shortened(request.client()),
                             identity.credential(),
-                            ""));
+                            ""),
+                    false);
             return identity;
         } catch (MailException refusal) {
             Optional<LoginName> claimed = claimed(request);
@@ -163,7 +168,8 @@ public final class LoginHistory {
                                 claimed.get(),
                                 shortened(request.client()),
                                 "",
-                                String.valueOf(refusal.getMessage())));
+                                String.valueOf(refusal.getMessage())),
+                        wrongPasswords.isRepeated(request));
             }
             throw refusal;
         }
@@ -185,7 +191,7 @@ public final class LoginHistory {
                 client.isSending());
     }
 
-    private void add(Kind kind) {
+    private void add(Kind kind, boolean isRepeat) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         Cache<Kind, Repeated> recent = countsOf(kind);
         if (recent.getIfPresent(kind) == null) {
@@ -195,10 +201,10 @@ public final class LoginHistory {
         Repeated known = recent.get(kind, _ -> fresh);
         if (known == fresh) {
             var first = new Repeated();
-            first.add(now);
+            first.add(now, isRepeat);
             writeLater(kind, first.of(kind));
         } else {
-            known.add(now);
+            known.add(now, isRepeat);
         }
     }
 

@@ -94,7 +94,7 @@ public final class AdmissionControl {
     /** Counts a failed login, and reports a client that fails for too many different users. */
     public void loginFailed(InetAddress client, String user) {
         if (!trusts(client)) {
-            alarms.loginFailed(client, user);
+            alarms.loginFailed(client, user, addressUsers.besidesOne(client));
         }
     }
 

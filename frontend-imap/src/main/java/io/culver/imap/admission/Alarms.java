@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.time.Clock;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -19,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Alarms {
 
     private final LimitHits hits;
-    private final Cache<Network, Set<Integer>> failedUsers;
+    private final Cache<Network, Failures> failedUsers;
     private final Cache<LoginName, AtomicLong> downloads;
 
     Alarms(Clock clock, LimitHits hits) {
@@ -34,16 +35,26 @@ final class Alarms {
                         .build();
     }
 
-    /** Counts the users for whom an address has sent wrong passwords. */
-    void loginFailed(InetAddress client, String user) {
-        Set<Integer> users =
-                failedUsers.get(Network.ofSite(client), _ -> ConcurrentHashMap.newKeySet());
-        if (users.size() < FrontendLimits.ALARMING_USERS
-                && users.add(user.hashCode())
-                && users.size() == FrontendLimits.ALARMING_USERS) {
-            raise("many-accounts", client, user, users.size() + " users failed to log in");
+    /**
+     * Counts the users for whom an address has sent wrong passwords.
+     *
+     * @param others those who log in from there, besides one: among many, some always have an old
+     *     password
+     */
+    void loginFailed(InetAddress client, String user, int others) {
+        Failures failures =
+                failedUsers.get(
+                        Network.ofSite(client),
+                        _ -> new Failures(ConcurrentHashMap.newKeySet(), new AtomicBoolean()));
+        if (!failures.isReported.get()
+                && failures.users.add(user.hashCode())
+                && failures.users.size() >= FrontendLimits.ALARMING_USERS + others
+                && !failures.isReported.getAndSet(true)) {
+            raise("many-accounts", client, user, failures.users.size() + " users failed to log in");
         }
     }
+
+    private record Failures(Set<Integer> users, AtomicBoolean isReported) {}
 
     /** Counts the octets that a user downloads. */
     void sent(LoginName user, InetAddress client, long octets) {

@@ -8,6 +8,7 @@ import java.time.Instant;
  * @param credential as in {@link Identity}; empty if they failed
  * @param failure why they failed; empty if they succeeded
  * @param first when the first one was, in whole milliseconds, like the last
+ * @param repeats how many of the failures repeated a password that had failed before
  */
 public record PastLogins(
         LoginClient client,
@@ -15,7 +16,18 @@ public record PastLogins(
         String failure,
         Instant first,
         Instant last,
-        long count) {
+        long count,
+        long repeats) {
+    public PastLogins(
+            LoginClient client,
+            String credential,
+            String failure,
+            Instant first,
+            Instant last,
+            long count) {
+        this(client, credential, failure, first, last, count, 0);
+    }
+
     public boolean isSuccess() {
         return failure.isEmpty();
     }
