@@ -184,11 +184,11 @@ final class NewBody {
     }
 
     /** Adds the header field that a property of a part stands for, if there is one. */
-    private static void addField(NewHeader header, Given part, Given property) {
+    private void addField(NewHeader header, Given part, Given property) {
         switch (property.name()) {
             case "partId", "blobId", "subParts", "type", "name", "disposition" -> {} // read later
             case "size", "charset" -> {
-                if (part.find("partId").isPresent()) {
+                if (partId(part).isPresent()) {
                     throw property.invalid("left out beside partId");
                 }
             }
@@ -236,12 +236,11 @@ final class NewBody {
         }
     }
 
-    private static String defaultType(Given part, String textType) {
+    private String defaultType(Given part, String textType) {
         if (!part.json().path("subParts").isEmpty()) {
             return "multipart/mixed";
         }
-        boolean isText =
-                part.find("partId").isPresent() || part.name().matches("(text|html)Body/0");
+        boolean isText = partId(part).isPresent() || part.name().matches("(text|html)Body/0");
         return isText ? textType : "application/octet-stream";
     }
 
@@ -250,7 +249,7 @@ final class NewBody {
                 part.find("subParts")
                         .map(it -> numbered(part.name() + "/subParts", it))
                         .orElse(List.of());
-        Optional<String> partId = part.find("partId").map(Given::text);
+        Optional<String> partId = partId(part).map(Given::text);
         Optional<String> blobId = part.find("blobId").map(Given::text);
         if (type.match("multipart/*")
                 ? parts.isEmpty() || partId.isPresent() || blobId.isPresent()
@@ -281,5 +280,16 @@ final class NewBody {
                 parts.stream()
                         .flatMap(it -> part(it, "text/plain", "", depth + 1).stream())
                         .toList());
+    }
+
+    /**
+     * Deviates from RFC 8621 §4.6: programs forward an attachment as Email/get gave it, with the id
+     * that it had there.
+     */
+    private Optional<Given> partId(Given part) {
+        return part.find("partId")
+                .filter(it ->
+                        part.find("blobId").isEmpty()
+                                || email.json().path("bodyValues").has(it.text()));
     }
 }

@@ -163,8 +163,7 @@ final class EmailSet {
                 throw PatchObject.invalid(value.name() + " is not inside an object");
             }
             var key = new Given(value.name(), TextNode.valueOf(path.getLast()));
-            // Deviates from RFC 8621 §4.1.1: Bulwark removes a member with false.
-            if (value.json().isNull() || value.json().equals(BooleanNode.FALSE)) {
+            if (isRemoval(value)) {
                 new WrongProperties()
                         .read(key, member)
                         .ifPresent(change.removed()::add); // what cannot exist is absent already
@@ -182,12 +181,18 @@ final class EmailSet {
     }
 
     static <T> Set<T> members(Given set, Function<Given, T> member) {
-        set.properties().forEach(EmailSet::requireTrue);
-        return set.properties()
+        List<Given> present = set.properties().filter(it -> !isRemoval(it)).toList();
+        present.forEach(EmailSet::requireTrue);
+        return present.stream()
                 .map(entry ->
                         new Given("each key of " + set.name(), TextNode.valueOf(entry.name())))
                 .map(member)
                 .collect(Collectors.toSet());
+    }
+
+    /** Deviates from RFC 8621 §4.1.1: programs send false, and both values also in a whole set. */
+    private static boolean isRemoval(Given value) {
+        return value.json().isNull() || value.json().equals(BooleanNode.FALSE);
     }
 
     private static void requireTrue(Given value) {

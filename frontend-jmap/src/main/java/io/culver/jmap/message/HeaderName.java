@@ -36,14 +36,16 @@ public record HeaderName(String field, Form form, boolean isAll) {
 
     /** Fails with {@code invalidArguments} for any other property. */
     public static HeaderName parse(String property) {
-        return inAnyForm(property).requireOwnForm();
+        HeaderName name = inAnyForm(property);
+        // Deviates from RFC 8621 §4.1.2.2: programs write Return-Path as text.
+        return name.form == Form.TEXT && Form.RAW.isFor(name.field) ? name : name.requireOwnForm();
     }
 
     /** As {@link #parse}, for a field that is only read. */
     static HeaderName parseToRead(String property) {
         HeaderName name = inAnyForm(property);
         // Deviates from RFC 8621 §4.1.2.2: Twake Mail reads the fields of lists as text.
-        return name.form == Form.TEXT && Form.URLS.isFor(name.field) ? name : name.requireOwnForm();
+        return name.form == Form.TEXT && Form.URLS.isFor(name.field) ? name : parse(property);
     }
 
     private static HeaderName inAnyForm(String property) {
