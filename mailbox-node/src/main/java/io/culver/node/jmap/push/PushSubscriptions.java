@@ -3,6 +3,7 @@ package io.culver.node.jmap.push;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.model.AccountId;
+import io.culver.model.DomainSpelling;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.email.PushSubscription;
@@ -192,7 +193,11 @@ public final class PushSubscriptions {
     /** For the operator of the push service, unless the settings name a contact. */
     private String contact(Identity login) {
         String domain =
-                environment.forms().domainOf(login.user()).map(String::valueOf).orElse("localhost");
+                environment
+                        .forms()
+                        .domainOf(login.user())
+                        .flatMap(it -> DomainSpelling.ascii(it.value()))
+                        .orElse("localhost");
         return "mailto:postmaster@" + domain;
     }
 
