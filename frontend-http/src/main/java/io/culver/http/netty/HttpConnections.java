@@ -79,6 +79,12 @@ final class HttpConnections implements NettyServerCustomizer {
 
     /** Is closed if it has got no response for some time, unless one is being made. */
     static final class Connection extends IdleStateHandler {
+        /**
+         * A download gets this many times the patience: the kernel takes more only after a megabyte
+         * or so has drained.
+         */
+        private static final int SLOW_READER = 10;
+
         final InetSocketAddress peer;
         final HttpPort.Config config;
         final Site site;
@@ -90,6 +96,7 @@ final class HttpConnections implements NettyServerCustomizer {
         final AtomicBoolean hasProgress = new AtomicBoolean();
 
         volatile boolean hasTls;
+        private int idleTimes;
 
         private Connection(InetSocketAddress peer, HttpPort.Config config, Site site) {
             super(0, config.patience().toMillis(), 0, TimeUnit.MILLISECONDS);
@@ -100,7 +107,9 @@ final class HttpConnections implements NettyServerCustomizer {
 
         @Override
         protected void channelIdle(ChannelHandlerContext context, IdleStateEvent event) {
-            if (!hasProgress.getAndSet(false) && working.get() <= 0) {
+            idleTimes = event.isFirst() ? 1 : idleTimes + 1;
+            boolean mayBeReading = !context.channel().isWritable() && idleTimes < SLOW_READER;
+            if (!hasProgress.getAndSet(false) && working.get() <= 0 && !mayBeReading) {
                 var _ = context.close();
             }
         }
