@@ -1,5 +1,6 @@
 package io.culver.imap.extension.metadata;
 
+import io.culver.imap.base.ListPattern;
 import io.culver.imap.protocol.Command;
 import io.culver.imap.protocol.Reply;
 import io.culver.imap.protocol.Responder;
@@ -7,6 +8,9 @@ import io.culver.imap.protocol.Signature;
 import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.AnnotationName;
+import io.culver.model.ListedMailbox;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.Octets;
 import java.util.Map;
@@ -15,7 +19,13 @@ import java.util.Optional;
 /** GETMETADATA: returns annotations of a mailbox, or of the account. RFC 5464 §4.2 */
 final class GetMetadata implements Command.Authenticated<GetMetadata.Request> {
 
-    record Request(Optional<MailboxName> mailbox, Options options, MetadataEntries entries) {}
+    record Request(Optional<MailboxName> mailbox, Options options, MetadataEntries entries) {
+        Optional<ListPattern> pattern() {
+            return mailbox.map(MailboxName::value)
+                    .filter(it -> it.contains("*") || it.contains("%"))
+                    .map(ListPattern::new);
+        }
+    }
 
     /**
      * {@code getmetadata-options}
@@ -87,7 +97,41 @@ final class GetMetadata implements Command.Authenticated<GetMetadata.Request> {
 
     @Override
     public Reply run(Request request, State.LoggedIn state, Responder out) {
-        Map<AnnotationName, Octets> annotations = state.account().metadata(request.mailbox());
+        long longest;
+        try {
+            longest = send(request.mailbox(), request, state, out);
+        } catch (MailException failure) {
+            if (failure.error() != MailError.NO_SUCH_MAILBOX || request.pattern().isEmpty()) {
+                throw failure;
+            }
+            longest = sendMatching(request.pattern().get(), request, state, out);
+        }
+        return reply(longest, request.options().maxSize());
+    }
+
+    /** Not in RFC 5464, but Dovecot and Cyrus take a pattern, and SnappyMail relies on that. */
+    private static long sendMatching(
+            ListPattern pattern, Request request, State.LoggedIn state, Responder out) {
+        long longest = 0;
+        for (ListedMailbox it : state.account().list()) {
+            try {
+                if (it.id().isPresent() && pattern.matches(it.name().value(), '/')) {
+                    longest = Math.max(longest, send(Optional.of(it.name()), request, state, out));
+                }
+            } catch (MailException failure) {
+                if (failure.error() != MailError.NO_SUCH_MAILBOX
+                        && failure.error() != MailError.PERMISSION_DENIED) {
+                    throw failure;
+                }
+            }
+        }
+        return longest;
+    }
+
+    /** Returns the size of the longest value, also if that was not sent. */
+    private static long send(
+            Optional<MailboxName> mailbox, Request request, State.LoggedIn state, Responder out) {
+        Map<AnnotationName, Octets> annotations = state.account().metadata(mailbox);
         int depth = request.options().depth();
         long maxSize = request.options().maxSize();
         Map<AnnotationName, Optional<Octets>> found =
@@ -97,8 +141,12 @@ final class GetMetadata implements Command.Authenticated<GetMetadata.Request> {
         long longest = longest(found);
         found.values().removeIf(it -> it.filter(value -> value.size() > maxSize).isPresent());
         if (!found.isEmpty()) {
-            out.send(new MetadataResponse(request.mailbox(), found));
+            out.send(new MetadataResponse(mailbox, found));
         }
+        return longest;
+    }
+
+    private static Reply reply(long longest, long maxSize) {
         return longest > maxSize
                 ? Reply.ok(
                         code -> code.atom("METADATA LONGENTRIES ").number(longest),
