@@ -113,7 +113,7 @@ final class GetMetadata implements Command.Authenticated<GetMetadata.Request> {
     private static long sendMatching(
             ListPattern pattern, Request request, State.LoggedIn state, Responder out) {
         long longest = 0;
-        for (ListedMailbox it : state.account().list()) {
+        for (ListedMailbox it : state.account().mailboxes()) {
             try {
                 if (it.id().isPresent() && pattern.matches(it.name().value(), '/')) {
                     longest = Math.max(longest, send(Optional.of(it.name()), request, state, out));
