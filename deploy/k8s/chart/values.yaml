@@ -53,6 +53,8 @@ prometheus:
 # Publishes the console and the HTTP API, by a Gateway or else by an Ingress.
 console:
   host: ""
+  # Further names, such as autoconfig.example.org.
+  otherHosts: []
   # The namespace of the proxy's pods, and their addresses.
   namespace: ""
   proxies: ""

@@ -1,6 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Amounts
 @import io.culver.http.console.text.Words
+@import io.culver.model.MailServers
 @import io.culver.node.account.AccountQuota
 @import io.culver.node.account.ChangeQuota
 @import io.culver.node.account.ShowAccount
@@ -12,10 +13,12 @@
 @import io.culver.node.past.HistoryChange
 @import java.util.List
 @import java.util.Map
+@import java.util.Optional
 @import java.util.stream.Stream
 @param Visit v
 @param Words t
 @param ShowAccount.Shown account
+@param Optional<MailServers> servers
 @param ShowSecondFactor.Shown factor
 @param ShowDemands.Shown demands
 @param ListLogins.History logins
@@ -54,6 +57,20 @@
             @endif
         </dl>
     </div>
+    @if(servers.isPresent())
+        @template.part.card(v, "setup.title", content = @`
+            <div class="card-body">
+                <p>${t.text("setup.lead")}</p>
+                <dl class="facts">
+                    @for(var it : List.of(Map.entry("setup.imap", servers.get().imap()), Map.entry("setup.submission", servers.get().submission())))
+                        !{var server = it.getValue();}
+                        <div><dt>${t.text(it.getKey())}</dt><dd>${server.host()}:${server.port()}, ${server.startTls() ? "STARTTLS" : "TLS"}</dd></div>
+                    @endfor
+                </dl>
+            </div>
+            <div class="card-footer"><a href="${v.link("/account/profile")}">${t.text("setup.profile")}</a></div>
+        `)
+    @endif
     @template.part.sessions(v, sessions)
     @template.part.card(v, "account.changes", content = @`
         @template.part.changes(v, changes)

@@ -126,6 +126,13 @@ culver:
     # Where the login page sends users who have forgotten their password: an address with https://, mailto: or tel:.
     password-help: ""
 
+  setup:
+    # The public servers with which mail programs set themselves up, such as `imaps://imap.example.org` and
+    # `smtps://smtp.example.org`. Give both. `imap://` and `smtp://` mean STARTTLS, a port may follow, and `{domain}`
+    # stands for the user's domain. Mailbox nodes read these keys. See docs/operating/autoconfig.md.
+    imap: ""
+    submission: ""
+
   jmap:
     # Whether front ends serve JMAP. They listen on the address of IMAP, and take the same certificates and logins.
     enabled: false

@@ -8,7 +8,9 @@ metadata:
 spec:
   secretName: {{ $name }}-certificate
   dnsNames:
-    - {{ .Values.console.host }}
+    {{- range prepend .Values.console.otherHosts .Values.console.host }}
+    - {{ . }}
+    {{- end }}
   issuerRef:
     kind: ClusterIssuer
     name: {{ .Values.issuer }}

@@ -7,7 +7,7 @@ spec:
   # Your Gateway, with a listener that ends TLS for this name and allows routes of this namespace.
   parentRefs:
     - {{ toJson .Values.console.gateway }}
-  hostnames: [{{ .Values.console.host }}]
+  hostnames: [{{ prepend .Values.console.otherHosts .Values.console.host | join ", " }}]
   rules:
     - backendRefs:
         - name: http

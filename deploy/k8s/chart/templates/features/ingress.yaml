@@ -16,10 +16,11 @@ metadata:
 spec:
   ingressClassName: {{ .Values.console.ingressClass }}
   tls:
-    - hosts: [{{ .Values.console.host }}]
+    - hosts: [{{ prepend .Values.console.otherHosts .Values.console.host | join ", " }}]
       secretName: http-certificate
   rules:
-    - host: {{ .Values.console.host }}
+    {{- range prepend .Values.console.otherHosts .Values.console.host }}
+    - host: {{ . }}
       http:
         paths:
           - path: /
@@ -29,4 +30,5 @@ spec:
                 name: http
                 port:
                   name: https
+    {{- end }}
 {{- end }}

@@ -4,6 +4,7 @@ import io.culver.http.api.Api;
 import io.culver.http.api.OpenApi;
 import io.culver.http.api.Problems;
 import io.culver.http.console.Console;
+import io.culver.http.setup.ProgramSetup;
 import io.culver.http.web.Backend;
 import io.culver.http.web.CallRates;
 import io.culver.http.web.HttpLimits;
@@ -36,6 +37,7 @@ public final class HttpFrontend implements Site {
 
     private final Site api;
     private final Site console;
+    private final ProgramSetup setup;
     private final CallRates pages;
     private final MeterRegistry meters;
     private final AtomicReference<Optional<Response>> openApi =
@@ -46,6 +48,7 @@ public final class HttpFrontend implements Site {
         var backend = new OwnProcess(mailbox, clock, meters);
         this.api = new Api(backend, callsPerSecond, clock);
         this.console = new Console(backend, clock);
+        this.setup = new ProgramSetup(backend, clock);
         this.pages = new CallRates(HttpLimits.PAGES_PER_SECOND, clock);
         this.meters = meters;
     }
@@ -82,7 +85,9 @@ public final class HttpFrontend implements Site {
             if (!pages.take(Network.ofClient(request.client().getAddress()).toString())) {
                 return Problems.tooManyRequests("too many requests from this address");
             }
-            return isApi ? openApi() : console.answer(request);
+            return isApi
+                    ? openApi()
+                    : setup.answer(request).orElseGet(() -> console.answer(request));
         } catch (MailException refusal) {
             return Problems.of(refusal);
         } catch (StatusRuntimeException e) {

@@ -12,6 +12,7 @@ import io.culver.mailbox.round.Round;
 import io.culver.model.QuotaLimits;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.access.Administrators;
+import io.culver.node.access.ConsoleConfig;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Journal;
 import io.culver.node.api.ListIndex;
@@ -23,7 +24,6 @@ import io.culver.node.record.DeclaredRows;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Domains with their limits. */
 public record DomainTopic(
@@ -39,7 +39,7 @@ public record DomainTopic(
         StoredFiles files,
         StoreCopy copy,
         boolean hasSingleSignOn,
-        Optional<String> passwordHelp)
+        ConsoleConfig console)
         implements Topic {
     /** How soon a node notices that it has become the one that deletes old lines. */
     private static final Duration BETWEEN_CHECKS = Duration.ofMinutes(5);
@@ -57,6 +57,8 @@ public record DomainTopic(
                             RecountDomains.class,
                             SetBrand.class,
                             ShowLook.class,
+                            ShowServers.class,
+                            ShowDnsRecords.class,
                             ShowDomainAudit.class),
                     Map.of("domain", "Gives domains a standard quota and limits."));
 
@@ -88,7 +90,7 @@ public record DomainTopic(
                 files,
                 core.copy(),
                 access.codeFlow().isPresent(),
-                access.config().passwordHelp());
+                access.config());
     }
 
     @Override

@@ -48,7 +48,7 @@ public record ShowLook(
                 brand,
                 brand.filter(_ -> withLogo).flatMap(it -> brands.logo(it.domain())),
                 on.topic().hasSingleSignOn(),
-                on.topic().passwordHelp());
+                on.topic().console().passwordHelp());
     }
 
     @Override

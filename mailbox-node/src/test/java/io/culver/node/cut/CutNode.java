@@ -208,7 +208,10 @@ final class CutNode implements AutoCloseable {
                         usual.site().history(),
                         DataSize.ofMebibytes(10_000)),
                 new ConsoleConfig(
-                        Optional.of(URI.create("http://127.0.0.1")), false, Optional.empty()),
+                        Optional.of(URI.create("http://127.0.0.1")),
+                        false,
+                        Optional.empty(),
+                        Optional.empty()),
                 usual.notices(),
                 usual.retentions(),
                 usual.pushContact(),

@@ -1,5 +1,6 @@
 package io.culver.standalone.config;
 
+import io.culver.model.MailServers;
 import io.culver.node.access.ConsoleConfig;
 import io.culver.node.notice.NoticeConfig;
 import io.culver.node.notice.NoticeText;
@@ -33,7 +34,7 @@ public record ConsoleSettings(
         return Optional.of(address).filter(it -> !it.isEmpty()).map(URI::create);
     }
 
-    public ConsoleConfig config() {
+    public ConsoleConfig config(Optional<MailServers> servers) {
         if (!passwordHelp.matches("((https://|mailto:|tel:)[!-~]{1,500})?")) {
             throw new ConfigurationException(
                     "culver.console.password-help is "
@@ -43,7 +44,8 @@ public record ConsoleSettings(
         return new ConsoleConfig(
                 checkedAddress(),
                 administratorsNeedSecondFactor,
-                Optional.of(passwordHelp).filter(it -> !it.isEmpty()));
+                Optional.of(passwordHelp).filter(it -> !it.isEmpty()),
+                servers);
     }
 
     public Optional<NoticeConfig> notices() {

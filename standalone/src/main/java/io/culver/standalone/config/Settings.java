@@ -87,6 +87,7 @@ public final class Settings implements AutoCloseable {
                         HttpSettings.class,
                         JmapSettings.class,
                         ConsoleSettings.class,
+                        SetupSettings.class,
                         HoldSettings.class,
                         NameSettings.class,
                         LmtpSettings.class,
@@ -140,6 +141,10 @@ public final class Settings implements AutoCloseable {
 
     public ConsoleSettings console() {
         return bound(ConsoleSettings.class);
+    }
+
+    public SetupSettings setup() {
+        return bound(SetupSettings.class);
     }
 
     public JmapSettings jmap() {

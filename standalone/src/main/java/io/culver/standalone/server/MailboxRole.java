@@ -171,7 +171,7 @@ final class MailboxRole {
                                                 Addresses.parseHost("culver.lmtp.relay", it))),
                         settings.jmap().checkedRecipients()),
                 new SitePort(process).config(),
-                settings.console().config(),
+                settings.console().config(settings.setup().servers()),
                 settings.console().notices(),
                 new RetentionRange(
                         settings.http().shortestRetention(), settings.http().longestRetention()),

@@ -64,6 +64,7 @@ class ConfigFileTest {
               http: {enabled: true, address: ha, port: 443, certificate: hc, key: hk, trusted-proxies: tp, calls-per-second: 5, private-targets: pt,
                 shortest-retention: 1d, longest-retention: 2d}
               holds: {four-eyes: false}
+              setup: {imap: i, submission: s}
               console: {address: ca, notice-from: 3, notice-language: de, administrators-need-second-factor: true, client-id: ci,
                 client-secret-file: cf, scope: cs, accept-provider-session: true, password-help: ph}
               jmap: {enabled: true, port: 444, url: ju, trusted-proxies: jp, connections: 5, connections-per-address: 6,

@@ -3,8 +3,11 @@ package io.culver.http.console.page;
 import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
+import io.culver.http.setup.AppleProfile;
 import io.culver.http.web.Response;
 import io.culver.model.LoginName;
+import io.culver.model.MailServers;
+import io.culver.model.PublicServer;
 import io.culver.model.Secret;
 import io.culver.node.account.ChangeQuota;
 import io.culver.node.account.DisableAccount;
@@ -12,6 +15,7 @@ import io.culver.node.account.EnableAccount;
 import io.culver.node.account.QuotaAmount;
 import io.culver.node.account.SetPassword;
 import io.culver.node.account.ShowAccount;
+import io.culver.node.domain.ShowServers;
 import io.culver.node.login.ListLogins;
 import io.culver.node.login.ShowSecondFactor;
 import io.culver.node.past.ShowHistory;
@@ -26,6 +30,7 @@ final class AccountPage {
     static final List<Route> ROUTES =
             List.of(
                     Route.get("/account", AccountPage::show),
+                    Route.get("/account/profile", AccountPage::profile),
                     Route.post("/account/quota", AccountPage::setQuota, AccountPage::show),
                     Route.post("/account/password", AccountPage::setPassword, AccountPage::show),
                     Route.post("/account/disable", AccountPage::disable, AccountPage::show),
@@ -42,6 +47,9 @@ final class AccountPage {
                 Map.of(
                         "account",
                         account,
+                        "servers",
+                        visit.runIfKnown(new ShowServers(name.value()))
+                                .flatMap(ShowServers.Shown::servers),
                         "factor",
                         visit.run(new ShowSecondFactor(name)),
                         "demands",
@@ -55,6 +63,19 @@ final class AccountPage {
                                 ? HistoryPage.changes(visit, Optional.empty(), LATEST_CHANGES)
                                         .entries()
                                 : List.of()));
+    }
+
+    private static Response profile(Visit visit) {
+        String name = visit.account().value();
+        ShowServers.Shown shown = visit.run(new ShowServers(name));
+        MailServers servers =
+                shown.servers().orElseThrow(() -> Failure.of(404, "error.no-page").refusal());
+        String address =
+                name.replaceFirst("@[^@]*$", "")
+                        + "@"
+                        + PublicServer.inDns(shown.domain().orElseThrow());
+        return Response.of(200, AppleProfile.TYPE, AppleProfile.of(address, servers))
+                .asFile("mail.mobileconfig");
     }
 
     private static Response setQuota(Visit visit) {
