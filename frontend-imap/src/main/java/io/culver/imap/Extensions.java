@@ -88,7 +88,10 @@ final class Extensions {
                         new FetchItems(),
                         new SearchKeys(),
                         new Imap4Rev2());
-        return Stream.concat(base, optional(config, store, hits, clock).stream()).toList();
+        Extension hiding = grammar -> config.hiddenCapabilities().forEach(grammar::hide);
+        return Stream.of(base, optional(config, store, hits, clock).stream(), Stream.of(hiding))
+                .flatMap(it -> it)
+                .toList();
     }
 
     private static List<Extension> optional(

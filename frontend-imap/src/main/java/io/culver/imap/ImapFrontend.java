@@ -73,7 +73,6 @@ public final class ImapFrontend implements AutoCloseable {
         var hits = new LimitHits(meters);
         var admission = new AdmissionControl(config.admission(), clock, hits);
         var grammar = Grammar.of(Extensions.all(config, store, admission, hits, clock, meters));
-        config.hiddenCapabilities().forEach(grammar::hide);
         var dialogues = new DialogueRules(clock);
         ruleStreams = RuleStreams.open(services, dialogues);
         var sessions =

@@ -69,7 +69,7 @@ public record MailParts(
             AccountOwners owners,
             TextSearch textSearch,
             IndexCopies indexCopies,
-            boolean marksAttachments) {
+            MailboxServiceConfig config) {
         ExecutorService threads = node.threads().calls();
         var notices = new NewMailNotices(textSearch::advance, node.threads().notices());
         var lives = new AccountLives(owners, store.uidls(), node.peers(), node.random());
@@ -92,7 +92,7 @@ public record MailParts(
                         node.clock(),
                         node.random(),
                         threads,
-                        marksAttachments),
+                        config.marksAttachments()),
                 notices,
                 textSearch,
                 indexCopies,

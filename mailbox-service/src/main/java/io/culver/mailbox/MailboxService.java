@@ -147,15 +147,7 @@ public final class MailboxService implements AutoCloseable {
         dialogues = DialogueFollowers.of(new DialogueRules(node.clock()));
         unfollowPeers = node.peers().follow(dialogues.rules());
         accounts = newAccounts(store, identities, indexCopies);
-        mail =
-                MailParts.of(
-                        node,
-                        store,
-                        accounts,
-                        owners,
-                        textSearch,
-                        indexCopies,
-                        config.marksAttachments());
+        mail = MailParts.of(node, store, accounts, owners, textSearch, indexCopies, config);
 
         var all =
                 new ArrayList<>(

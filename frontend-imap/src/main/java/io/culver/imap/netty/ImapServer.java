@@ -140,14 +140,7 @@ public final class ImapServer implements AutoCloseable {
                                 new ChannelInitializer<>() {
                                     @Override
                                     protected void initChannel(Channel channel) {
-                                        if (isNative) {
-                                            var _ =
-                                                    channel.config()
-                                                            .setOption(
-                                                                    EpollChannelOption
-                                                                            .TCP_NOTSENT_LOWAT,
-                                                                    FrontendLimits.UNSENT_OCTETS);
-                                        }
+                                        limitUnsent(channel);
                                         connect(channel, isImplicitTls, served);
                                     }
                                 })
@@ -159,6 +152,17 @@ public final class ImapServer implements AutoCloseable {
         }
         listening.add(bound.channel());
         return (InetSocketAddress) bound.channel().localAddress();
+    }
+
+    /** Only Linux has this option. */
+    private void limitUnsent(Channel channel) {
+        if (isNative) {
+            var _ =
+                    channel.config()
+                            .setOption(
+                                    EpollChannelOption.TCP_NOTSENT_LOWAT,
+                                    FrontendLimits.UNSENT_OCTETS);
+        }
     }
 
     private Class<? extends ServerSocketChannel> serverChannel() {
