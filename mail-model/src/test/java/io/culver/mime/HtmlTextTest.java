@@ -57,7 +57,7 @@ class HtmlTextTest {
                     <a href="x?a&copy=1&region=2&reg">               | x?a&copy=1&region=2®
                     <area shape=rect href="x y">                       | x y
                     <a href="#top">a</a><a href=JavaScript:b()>b</a>   | ab
-                    <img src="cid:1"><a title="href=no">c</a>          | c
+                    <img src="cid:1"><a class="href=no">c</a>          | c
                     <script>"<a href=no>"</script><a href="yes         | yes
                     <a =href=no / href>a<a href=>b<p href="no">c       | ab/c
                     """)

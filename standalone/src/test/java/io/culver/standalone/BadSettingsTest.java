@@ -52,6 +52,10 @@ class BadSettingsTest {
                     spam: {rspamd: "http://127.0.0.1", password: "ä"}    | spam.password: give one line of printable ASCII
                     spam: {command: "rspamc learn"}   | spam.command is rspamc learn: give the path of a program
                     spam: {timeout: 0s}               | spam.timeout is PT0S: give more than 0s
+                    imap: {heartbeat: 30m} | imap.heartbeat must be 10s to 29m
+                    imap: {hidden-capabilities: STARTTLS} | imap.hidden-capabilities has STARTTLS, which clients need
+                    imap: {hidden-capabilities: IDEL} | imap.hidden-capabilities has IDEL, which is not announced
+                    setup: {imap: "imaps://a"} | setup.submission is
                     quota: {storage: 20Gig}           | quota.storage: not a limit: 20Gig
                     oidc: {issuer: "http://login.org", audience: a} | oidc.issuer is http://login.org: it must begin with https://
                     oidc: {issuer: "https://login.org"}             | oidc.audience is empty: name the audience of tokens for Culver

@@ -21,10 +21,12 @@ import io.culver.model.Secret;
 import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginAlarm;
+import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.PastAlarms;
 import io.culver.model.login.PastLogins;
+import io.culver.model.login.ThrottleLimits;
 import io.culver.testkit.ManualClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
@@ -38,8 +40,11 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 class LoginHistoryTest {
@@ -422,5 +427,41 @@ class LoginHistoryTest {
     private double alarms(String name) {
         var counter = meters.find("culver_alarms_total").tag("alarm", name).counter();
         return counter == null ? 0 : counter.count();
+    }
+
+    @Test
+    void aProgramWithManyAddressesPushesNoStrangerOut() {
+        logIn(stranger(1));
+        for (int host = 1; host <= 150; host++) {
+            clock.advance(Duration.ofSeconds(1));
+            logIn(client(host, ""));
+        }
+        write();
+        assertEquals(stranger(1), history.list(ACCOUNT).getLast().client());
+        assertEquals(151, history.list(ACCOUNT).stream().mapToLong(PastLogins::count).sum());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "22, 1"})
+    void onlyDifferentPasswordsAreGuesses(int passwords, int raised) {
+        Function<LoginRequest, Identity> wrong =
+                _ -> {
+                    throw new MailException(MailError.AUTHENTICATION_FAILED, "Wrong password");
+                };
+        for (int host = 1; host <= 22; host++) {
+            LoginClient client = client(host, "Outlook");
+            var attempt =
+                    LoginAttempt.of(
+                            "ada",
+                            client.address(),
+                            Secret.of("old" + host % passwords),
+                            ThrottleLimits.STANDARD);
+            assertThrows(
+                    MailException.class,
+                    () -> history.record(request(ADA, client).throttledAs(attempt), wrong));
+        }
+        logIn(PHONE);
+        write();
+        assertEquals(raised, alarms("login-after-guesses"));
     }
 }

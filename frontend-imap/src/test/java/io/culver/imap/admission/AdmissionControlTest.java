@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.model.LoginName;
 import io.culver.model.Network;
@@ -13,6 +14,7 @@ import io.culver.testkit.ManualClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -127,5 +129,22 @@ class AdmissionControlTest {
 
     private int perAddress() {
         return admission.attempt(HERE, "eve", Secret.of("any")).orElseThrow().limits().perAddress();
+    }
+
+    @Test
+    void theConnectionThatIsSilentLongestGivesWay() {
+        List<UserConnection> open = List.of(admit(HERE), admit(HERE), admit(HERE));
+        List<UserConnection> ended = new ArrayList<>();
+        for (UserConnection it : open) {
+            it.rest(() -> ended.add(it));
+            clock.advance(Duration.ofSeconds(1));
+        }
+        assertEquals(Optional.empty(), admission.admit(HERE, ALICE));
+        open.getFirst().use();
+        clock.advance(FrontendLimits.SILENT);
+        var _ = List.of(admit(HERE), admit(HERE));
+        assertEquals(open.subList(1, 3), ended);
+        ended.forEach(UserConnection::end);
+        assertEquals(Optional.empty(), admission.admit(HERE, ALICE));
     }
 }

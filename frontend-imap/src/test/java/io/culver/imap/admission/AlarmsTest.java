@@ -66,4 +66,15 @@ class AlarmsTest {
         admission.admit(THERE, alice).orElseThrow().countSent(MEBIBYTE);
         assertEquals(1, alarms("mass-download"));
     }
+
+    @Test
+    void anAddressOfManyUsersMayFailForMore() {
+        for (int i = 0; i < 46; i++) {
+            admission.loggedIn(HERE, new LoginName("good" + i));
+        }
+        failForMany(HERE, 24);
+        assertEquals(0, alarms("many-accounts"));
+        failForMany(HERE, 100);
+        assertEquals(1, alarms("many-accounts"));
+    }
 }

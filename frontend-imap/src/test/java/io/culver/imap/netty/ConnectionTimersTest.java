@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.session.Input;
+import io.culver.testkit.ManualClock;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +21,12 @@ class ConnectionTimersTest {
     private final EmbeddedChannel channel = stopped();
     private final List<Input> inputs = new ArrayList<>();
     private final ConnectionTimers timers =
-            new ConnectionTimers(channel.eventLoop(), Timeouts.STANDARD, inputs::add, () -> false);
+            new ConnectionTimers(
+                    channel.eventLoop(),
+                    Timeouts.STANDARD,
+                    inputs::add,
+                    () -> false,
+                    new ManualClock());
 
     private static EmbeddedChannel stopped() {
         var channel = new EmbeddedChannel();
@@ -42,7 +48,7 @@ class ConnectionTimersTest {
 
     @Test
     void timesOutAfterHalfAnHour() {
-        timers.loggedIn();
+        timers.loggedIn(0);
         advance(HALF_AN_HOUR);
         assertFalse(isTimedOut());
         advance(HALF_AN_HOUR);
@@ -51,7 +57,7 @@ class ConnectionTimersTest {
 
     @Test
     void measuresFromTheLastInput() {
-        timers.loggedIn();
+        timers.loggedIn(0);
         for (int i = 0; i < 5; i++) {
             advance(HALF_AN_HOUR.minusMinutes(1));
             timers.heard();

@@ -19,6 +19,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -198,6 +199,25 @@ class SlowClientTest {
                 eventually(client::readsEnd);
             }
             servesOthers(host);
+        }
+    }
+
+    /** At this pace, the kernel's own buffer would take longer to drain than a stall may last. */
+    @Test
+    void aSlowReaderHasNotStalled() {
+        try (CulverHost host = host(stallsAfter(Duration.ofSeconds(5)));
+                ImapClient client = loggedIn(host)) {
+            client.append("INBOX", "x".repeat(8_000).getBytes(US_ASCII)).orThrow();
+            client.command("SELECT INBOX").orThrow();
+            for (int i = 0; i < 10; i++) {
+                client.command("COPY 1:* INBOX").orThrow();
+            }
+            client.sendLine("a FETCH 1:* BODY.PEEK[]");
+            for (int i = 0; i < 1024; i++) {
+                var _ = client.read();
+                LockSupport.parkNanos(i < 200 ? TICK.toNanos() : 0);
+            }
+            assertEquals(0, host.hits("stall"));
         }
     }
 

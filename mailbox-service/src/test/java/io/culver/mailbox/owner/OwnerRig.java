@@ -175,7 +175,8 @@ public final class OwnerRig {
                 bounds,
                 _ -> QuotaLimits.NONE,
                 new LargestAccount(processHeap, metrics),
-                LogReceiver.NONE);
+                LogReceiver.NONE,
+                () -> true);
     }
 
     public AccountRemoval removals(AccountOwners node) {

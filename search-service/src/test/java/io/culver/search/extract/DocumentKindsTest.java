@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.search.extract.wire.DocumentText;
 import io.culver.search.extract.wire.SkipReason;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +18,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The text of documents of common types. */
 @Tag("slow")
@@ -128,5 +132,38 @@ class DocumentKindsTest {
         assertEquals(Optional.empty(), text.skipped());
         assertEquals(expected, text.text().replaceAll("\\s+", " "));
         assertTrue(workers.count() <= 1);
+    }
+
+    @Test
+    void joinsWordsThatALineBreaks() {
+        String text =
+                workers.read(
+                                "a.txt",
+                                SampleDocuments.octets(
+                                        "notice of can-\ncellation, a well-\nknown form"))
+                        .text();
+        assertTrue(
+                text.contains("notice of cancellation") && text.contains("a well-known form"),
+                text);
+    }
+
+    /** With one attribute, which has the property of the HTML body. [MS-OXTNEF] §2.1.3 */
+    @Test
+    void readsTheBodyOfWinmail() {
+        byte[] html = SampleDocuments.octets("<p>Wombat quoll</p> ");
+        ByteBuffer file = ByteBuffer.allocate(33 + html.length).order(ByteOrder.LITTLE_ENDIAN);
+        file.putInt(0x223E9F78)
+                .putShort((short) 1)
+                .put((byte) 1)
+                .putInt(0x69003)
+                .putInt(16 + html.length);
+        file.putInt(1).putInt(0x10130102).putInt(1).putInt(html.length).put(html);
+        assertEquals(TEXT, workers.read("winmail.dat", file.array()).text());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 64, 1", "4, 0, 2", "32, 64, 16", "32, 2, 4"})
+    void workersFollowCoresAndMemory(int cores, long gibibytes, int count) {
+        assertEquals(count, WorkerSettings.count(cores, gibibytes << 30));
     }
 }

@@ -27,6 +27,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -60,6 +61,8 @@ class IndexRenewalTest {
     private final ManualTimer timer = new ManualTimer();
     private final AtomicLong renewed = new AtomicLong();
     private final AtomicInteger failedStarts = new AtomicInteger();
+    private final AtomicInteger parsed = new AtomicInteger();
+    private RenewalBudget budget = new RenewalBudget(DataSize.ofMebibytes(8), System::nanoTime);
     private volatile boolean canStartWorkers = true;
     private ModSeq seq = ModSeq.ZERO;
     private OpenIndexes indexes;
@@ -79,7 +82,7 @@ class IndexRenewalTest {
                         (_, count) -> renewed.addAndGet(count),
                         timer,
                         new Random(1),
-                        new RenewalBudget(DataSize.ofMebibytes(8), System::nanoTime));
+                        budget);
         follower =
                 new LogFollower(
                         feed,
@@ -196,6 +199,30 @@ class IndexRenewalTest {
         eventually(() -> body("harbour").equals(List.of(1L, 2L, 3L, 4L)));
     }
 
+    @Test
+    void aDocumentOfRecentMailIsParsedOnce() {
+        seq = feed.append(ANNE, GREEK);
+        assertEquals(List.of(1L), body("αβ"));
+        appendDocuments(2);
+        assertEquals(List.of(2L, 3L), body("invoice"));
+        eventually(() -> follower.messages() == 3);
+        stop();
+        start();
+        assertEquals(List.of(2L, 3L), body("invoice"));
+        assertEquals(2, parsed.get());
+    }
+
+    @Test
+    void aRenewalStopsAtItsBudgetAndSearchesGoOn() throws IOException {
+        budget = new RenewalBudget(new DataSize(RenewalBudget.LEAST_OCTETS), () -> 0);
+        indexAsEarlier(3 * SearchLimits.BATCH_MESSAGES);
+        assertEquals(3 * SearchLimits.BATCH_MESSAGES, body("harbour").size());
+        eventually(() -> budget.debt().isPositive());
+        assertEquals(
+                Duration.ofSeconds(SearchLimits.BATCH_MESSAGES).minus(RenewalBudget.SAVED),
+                budget.debt());
+    }
+
     /** Writes an index with undecoded entities and a joiner, and without a decoder's version. */
     private void indexAsEarlier(int count) throws IOException {
         List<PreparedMail> mails = new ArrayList<>();
@@ -233,6 +260,7 @@ class IndexRenewalTest {
 
     private DocumentText read(Document document) {
         if (canStartWorkers) {
+            parsed.incrementAndGet();
             return new DocumentText("invoice", Optional.empty());
         }
         failedStarts.incrementAndGet();

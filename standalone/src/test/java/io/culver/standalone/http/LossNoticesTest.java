@@ -218,4 +218,13 @@ class LossNoticesTest {
         assertEquals(2, notices(ada).size());
         assertTold(fetching, "6 from “Inbox”, by POP3", "after it has fetched it");
     }
+
+    @Test
+    void aFullAccountIsToldToo() {
+        JmapUser user = userWith(LARGE, "Invoices");
+        api.call(root, "account quota", "account", user.name(), "messages", "" + LARGE).ok();
+        user.imap("SELECT Invoices", "MOVE 1:* Trash");
+        awaitAWholePass();
+        assertEquals(1, notices(user).size());
+    }
 }
