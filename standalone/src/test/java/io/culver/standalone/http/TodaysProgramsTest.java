@@ -162,6 +162,15 @@ class TodaysProgramsTest extends JmapFixture {
         assertEquals(1, missing());
     }
 
+    @ParameterizedTest
+    @CsvSource({"application, 0", "lunch, 1"})
+    void onlyItsOwnMessageReplacesADraft(String sent, int lost) {
+        upload("Drafts", "application");
+        upload("Sent", sent);
+        expunge("Drafts", "1");
+        assertEquals(lost, missing());
+    }
+
     @Test
     void newMailWithAFileGetsTheKeyword() {
         upload("INBOX", "text");

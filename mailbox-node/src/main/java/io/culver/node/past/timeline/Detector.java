@@ -41,7 +41,7 @@ final class Detector implements MailVisitor {
     /** Uploads whose originals count as missing, until they leave the trash. */
     private final EmailSet uploadedToTrash = new EmailSet();
 
-    Detector(Bursts bursts, Crossings crossings, Reuploads reuploads, Versions versions) {
+    Detector(Bursts bursts, Crossings crossings, Reuploads reuploads, VersionNames versions) {
         this.drafts = new ReplacedDrafts(versions);
         this.bursts = bursts;
         this.returns = bursts.returns();

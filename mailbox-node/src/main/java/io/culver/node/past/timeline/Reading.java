@@ -195,7 +195,7 @@ public final class Reading {
         var bursts = new Bursts(owner.kept().since(), authors, wanted);
         Optional<AccountId> user = Optional.of(own.account).filter(_ -> targets.size() > 1);
         var crossings = new Crossings(source.account, user, uploadsOutside(source), lookalikes);
-        var versions = new Versions(new VersionNames(timelines.messages(), source.account));
+        var versions = new VersionNames(timelines.messages(), source.account);
         var detector =
                 new Detector(
                         bursts, crossings, new Reuploads(source.account, lookalikes), versions);

@@ -30,8 +30,11 @@ final class ReplacedDrafts {
 
     private final Versions versions;
 
-    ReplacedDrafts(Versions versions) {
-        this.versions = versions;
+    private final VersionNames names;
+
+    ReplacedDrafts(VersionNames names) {
+        this.names = names;
+        this.versions = new Versions(names);
     }
 
     static boolean isDraft(NewMessage message, MailboxState mailbox) {
@@ -64,6 +67,7 @@ final class ReplacedDrafts {
                     && newer != null
                     && !isOld(newer, at)
                     && !newer.email.equals(message.email())
+                    && names.continues(newer.email, message.email(), mailbox.id())
                     && replaced.add(message.email())) {
                 stored.remove(device);
                 versions.forget(newer.email);

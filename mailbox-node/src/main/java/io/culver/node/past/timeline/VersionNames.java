@@ -3,12 +3,12 @@ package io.culver.node.past.timeline;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mime.HeaderBlock;
+import io.culver.mime.HeaderField;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailboxId;
 import io.culver.model.MetaPart;
 import io.culver.model.Octets;
-import io.culver.model.RawText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +18,11 @@ import java.util.stream.LongStream;
 
 /**
  * Tells by their headers whether two messages are versions of one note or draft, with a bounded
- * number of reads. In doubt they are not.
+ * number of reads.
  */
 final class VersionNames {
     private static final Set<MetaPart> PARTS = Set.of(MetaPart.LISTED_FIELDS);
-    private static final Names NONE = new Names("", "", "");
+    private static final Names NONE = new Names("", "", "", "");
 
     /** Saves have neighbouring ids, which are read together. */
     private static final int AT_ONCE = 32;
@@ -35,7 +35,7 @@ final class VersionNames {
     /**
      * @param note what Apple's programs keep through all versions
      */
-    private record Names(String note, String messageId, String subject) {}
+    private record Names(String note, String messageId, String subject, String to) {}
 
     private final MessageStore messages;
     private final AccountId account;
@@ -58,7 +58,22 @@ final class VersionNames {
         return isSame(next.note, former.note)
                 || (isDraft
                         && (isSame(next.messageId, former.messageId)
-                                || isSame(next.subject, former.subject)));
+                                || (isSame(next.subject, former.subject)
+                                        && next.to.equals(former.to))));
+    }
+
+    /**
+     * Whether a message can have been made from a draft: it has its subject or its recipients, or
+     * only adds to them.
+     */
+    boolean continues(EmailId upload, EmailId draft, MailboxId mailbox) {
+        fruitless.remove(mailbox);
+        Names former = of(draft, mailbox);
+        Names next = of(upload, mailbox);
+        return isSame(next.subject, former.subject)
+                || isSame(next.to, former.to)
+                || isSame(next.messageId, former.messageId)
+                || (next.subject.startsWith(former.subject) && next.to.startsWith(former.to));
     }
 
     private static boolean isSame(String one, String other) {
@@ -89,15 +104,16 @@ final class VersionNames {
 
     private static Names names(Octets octets) {
         HeaderBlock header = HeaderBlock.of(octets.toArray());
-        String subject = value(header, "Subject");
+
         return new Names(
                 value(header, "X-Universally-Unique-Identifier"),
                 value(header, "Message-ID"),
-                subject.isEmpty() ? "" : subject + "\n" + value(header, "To"));
+                value(header, "Subject"),
+                value(header, "To"));
     }
 
     private static String value(HeaderBlock header, String name) {
-        String value = header.value(name).map(RawText::octets).orElse("").strip();
+        String value = header.first(name).map(HeaderField::text).orElse("").strip();
         return value.substring(0, Math.min(value.length(), 200));
     }
 }
