@@ -216,7 +216,7 @@ final class NewBody {
                 tags, ", ", tag -> NewHeader.matching(tag, TOKEN, "a language tag"));
     }
 
-    private static ContentType type(Given part, NewHeader header, String textType) {
+    private ContentType type(Given part, NewHeader header, String textType) {
         String text =
                 part.find("type")
                         .map(given -> NewHeader.matching(given, "[ -~]{1,998}", "a media type"))
