@@ -29,7 +29,7 @@ final class SearchKeyParser implements SearchKey.KeyReader {
     private int groups;
     private int recursion;
 
-    /** The depth of the key that NOT or FUZZY has just read. */
+    /** The depth of the key that was read last. */
     private int innerDepth;
 
     SearchKeyParser(Registry<SearchKey> searchKeys) {
@@ -67,8 +67,19 @@ final class SearchKeyParser implements SearchKey.KeyReader {
     @Override
     public Criterion read(ArgumentReader in) {
         require(++recursion <= FrontendLimits.SEARCH_DEPTH);
-        // A list of alternatives is a chain of ORs and parentheses, which is read without
-        // recursion.
+        Criterion key = isGroupNext(in) ? group(in) : single(in);
+        recursion--;
+        return key;
+    }
+
+    private static boolean isGroupNext(ArgumentReader in) {
+        return in.isNext('(') || in.isKeywordNext("OR");
+    }
+
+    /**
+     * A list of alternatives is a chain of ORs and parentheses, which is read without recursion.
+     */
+    private Criterion group(ArgumentReader in) {
         Deque<Group> open = new ArrayDeque<>();
         Parsed key = firstKey(in, open);
         while (!open.isEmpty()) {
@@ -76,14 +87,13 @@ final class SearchKeyParser implements SearchKey.KeyReader {
             group.keys.add(key);
             key = continues(group, in) ? firstKey(in, open) : open.pop().close();
         }
-        recursion--;
         innerDepth = key.depth;
         return key.criterion();
     }
 
     /** Opens groups up to a key that is none. */
     private Parsed firstKey(ArgumentReader in, Deque<Group> open) {
-        while (in.isNext('(') || in.isKeywordNext("OR")) {
+        while (isGroupNext(in)) {
             require(++groups <= GROUPS_PER_KEY * FrontendLimits.SEARCH_KEYS);
             boolean isOr = !in.accept('(') && in.acceptKeyword("OR");
             if (isOr) {
@@ -91,10 +101,16 @@ final class SearchKeyParser implements SearchKey.KeyReader {
             }
             open.push(new Group(isOr, new ArrayList<>()));
         }
+        Criterion key = single(in);
+        return new Parsed(List.of(key), innerDepth);
+    }
+
+    private Criterion single(ArgumentReader in) {
         require(++count <= FrontendLimits.SEARCH_KEYS);
         innerDepth = 0;
         Criterion key = in.isSetNext() ? numbers(in) : named(in);
-        return new Parsed(List.of(key), innerDepth + 1);
+        require(++innerDepth <= FrontendLimits.SEARCH_DEPTH);
+        return key;
     }
 
     /** Reads what follows a key of a group. */
