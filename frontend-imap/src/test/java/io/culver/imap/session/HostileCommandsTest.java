@@ -79,7 +79,7 @@ class HostileCommandsTest {
     void refusesTooDeepOrTooLongSearches() {
         refusesWithLimit("SEARCH " + "NOT ".repeat(5_000) + "ALL");
         refusesWithLimit("SEARCH " + "OR SEEN ".repeat(3_000) + "ALL");
-        refusesWithLimit("SEARCH " + "(".repeat(3_000) + "ALL" + ")".repeat(3_000));
+        refusesWithLimit("SEARCH " + "(".repeat(5_000) + "ALL" + ")".repeat(5_000));
         refusesWithLimit("SEARCH " + "ALL ".repeat(15_000) + "ALL");
         refusesWithLimit("SEARCH " + "OR SUBJECT a SUBJECT b ".repeat(2_000) + "ALL");
         assertTrue(client.command("SEARCH " + "ALL ".repeat(999) + "ALL").isOk());

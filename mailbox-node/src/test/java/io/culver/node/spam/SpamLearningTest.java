@@ -81,13 +81,15 @@ class SpamLearningTest {
     @Test
     void junkIsTheMailboxThatHadTheUseAtThatTime() {
         JunkRig.Node first = rig.unstartedNode();
-        first.create("Spam");
+        first.create("First");
+        first.create("Second");
+        first.setUse("First", SpecialUse.JUNK);
         first.append("INBOX", "one");
-        first.copy("INBOX", "Junk");
-        first.copy("INBOX", "Spam");
-        first.setUse("Spam", SpecialUse.JUNK);
-        first.move("Junk", "Archive");
-        first.move("Spam", "Archive");
+        first.copy("INBOX", "First");
+        first.copy("INBOX", "Second");
+        first.setUse("Second", SpecialUse.JUNK);
+        first.move("First", "Archive");
+        first.move("Second", "Archive");
 
         rig.node();
 

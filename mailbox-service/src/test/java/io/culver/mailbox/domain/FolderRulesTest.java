@@ -90,7 +90,7 @@ class FolderRulesTest {
 
     @Test
     void thePaperClipTakesNoRoom() {
-        Story story = Story.with("a");
+        Story story = Story.with("a", "INBOX");
         story.append("a", many("k"), Flags.of(Flag.HAS_ATTACHMENT));
         story.grant(new Request.CopyMessages(story.id("a"), Story.uids(1, 2), MailboxName.INBOX));
         assertEquals(Flags.of(Flag.HAS_ATTACHMENT), story.flagsOf("INBOX", 2));
