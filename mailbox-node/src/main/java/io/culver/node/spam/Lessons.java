@@ -53,7 +53,7 @@ final class Lessons implements PastVisitor {
                                     it.size(),
                                     new LogPosition(before.seq(), it.uid().value())))
                     .forEach(found::add);
-        } else if (SecondHalves.include(before, entry)) {
+        } else if (SecondHalves.include(before, entry, entry.origin())) {
             if (uploads == null) {
                 uploads = replay.apply(entry.time());
             }

@@ -29,8 +29,8 @@ import java.util.Optional;
 final class SecondHalves {
     private SecondHalves() {}
 
-    static boolean include(AccountState before, Entry entry) {
-        return entry.origin() instanceof Origin.Login
+    static boolean include(AccountState before, Entry entry, Origin origin) {
+        return origin instanceof Origin.Login
                 && switch (entry.change()) {
                     case Change.MessagesAppended it ->
                             DiscardedMail.kindOf(before, before.requireMailbox(it.mailbox()))

@@ -85,7 +85,7 @@ public final class SpamLearning implements LogReceiver, AutoCloseable {
         if (entries.stream()
                 .allMatch(it ->
                         Verdict.of(it.before(), it.change(), it.origin()).isEmpty()
-                                && !SecondHalves.include(it.before(), it.entry()))) {
+                                && !SecondHalves.include(it.before(), it.entry(), it.origin()))) {
             return (_, _) -> {};
         }
         positions.expect(account, entries.getFirst().before().seq());

@@ -117,6 +117,20 @@ class TodaysProgramsTest extends JmapFixture {
         assertEquals(lesson, learned());
     }
 
+    /** The later entries of a session only refer to its origin. */
+    @Test
+    void aMoveByUploadInOneSessionTeaches() {
+        String mail = "Message-ID: <1@example.org>\r\nSubject: pills\r\n\r\n";
+        String literal = " {" + mail.length() + "+}\r\n" + mail;
+        ada.imap(
+                "APPEND INBOX" + literal,
+                "APPEND Junk" + literal,
+                "SELECT INBOX",
+                "STORE 1 +FLAGS (\\Deleted)",
+                "EXPUNGE");
+        assertEquals("spam pills", learned());
+    }
+
     @Test
     void anotherDevicesDeletionIsNoMove() {
         upload("INBOX", "pills");
