@@ -533,6 +533,10 @@ culver:
     # Whether a user without an account gets one at their first login, or with their first mail. See
     # docs/operating/logins.md#accounts-at-the-first-login.
     add-accounts: false
+    # Whether the directory has all users who have no password in Culver. The app passwords and sessions of anybody
+    # else are then refused. Turn it off if some exist only at the OpenID provider. See
+    # docs/operating/logins.md#offboarding.
+    has-all-users: true
 
   services:
     # Three PEM files by which the processes of a cluster trust each other: the certificate of this process, its

@@ -126,7 +126,7 @@ public final class AccountService implements AutoCloseable {
         throttle = new Throttle(node.otherNodes(), clock, random, node.meters());
         caches = caches(node);
         recipients = new Recipients(store, accounts, forms, identities, caches, clock);
-        var external = new ExternalLogins(identities, store.directory(), accounts);
+        var external = external(identities);
         var byPassword =
                 new PasswordLogins(
                         store.directory(),
@@ -148,6 +148,10 @@ public final class AccountService implements AutoCloseable {
                         new SubmissionGrpcService(throttle, authenticator, logins),
                         directory(node, mail));
         connect();
+    }
+
+    private ExternalLogins external(IdentitySources identities) {
+        return new ExternalLogins(identities, store.directory(), accounts, recipients.leavers());
     }
 
     private void connect() {
@@ -259,7 +263,7 @@ public final class AccountService implements AutoCloseable {
     }
 
     public PresentCredentials presentCredentials() {
-        return new PresentCredentials(store.directory(), credentials, names);
+        return new PresentCredentials(store.directory(), credentials, names, recipients.leavers());
     }
 
     public RevokedLogins revokedLogins() {

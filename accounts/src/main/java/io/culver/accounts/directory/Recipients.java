@@ -1,6 +1,7 @@
 package io.culver.accounts.directory;
 
 import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.Leavers;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
@@ -33,6 +34,7 @@ public final class Recipients {
     private final GroupMembers members;
     private final Routes routes;
     private final SenderRule senderRule;
+    private final Leavers leavers;
     private volatile BooleanSupplier mayLackAccounts = () -> false;
 
     /** What decides about an address besides the accounts. */
@@ -61,8 +63,13 @@ public final class Recipients {
         this.accounts = accounts;
         this.forms = forms;
         this.sources = sources;
+        this.leavers = new Leavers(sources, clock);
         this.lookups = new RecipientLookups(clock);
         this.senderRule = new SenderRule(this, routes::isSuspended);
+    }
+
+    public Leavers leavers() {
+        return leavers;
     }
 
     public SenderRule senderRule() {

@@ -4,6 +4,7 @@ import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.password.OpaqueString;
 import io.culver.accounts.source.ExternalUser;
 import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.Leavers;
 import io.culver.accounts.source.LoginMethod;
 import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.accounts.store.AccountDirectory;
@@ -26,9 +27,15 @@ public final class ExternalLogins {
     private final IdentitySources sources;
     private final AccountDirectory directory;
     private final Accounts accounts;
+    private final Leavers leavers;
     private volatile BiConsumer<AccountId, Optional<Instant>> signOnGuard = (_, _) -> {};
 
-    public ExternalLogins(IdentitySources sources, AccountDirectory directory, Accounts accounts) {
+    public ExternalLogins(
+            IdentitySources sources,
+            AccountDirectory directory,
+            Accounts accounts,
+            Leavers leavers) {
+        this.leavers = leavers;
         this.sources = sources;
         this.directory = directory;
         this.accounts = accounts;
@@ -36,6 +43,12 @@ public final class ExternalLogins {
 
     void guardSignOns(BiConsumer<AccountId, Optional<Instant>> guard) {
         signOnGuard = guard;
+    }
+
+    void requirePresent(DirectoryEntry user) {
+        if (leavers.include(user)) {
+            throw refusal("The LDAP directory does not have this user");
+        }
     }
 
     Optional<CodeFlow> codeFlow() {

@@ -72,6 +72,7 @@ public final class PasswordLogins {
         List<ExtraCredential> own = credentials.list(account);
         Optional<AppPassword> appPassword = appPasswords.verify(account, own, given, client);
         if (entry.isPresent() && appPassword.isPresent()) {
+            external.requirePresent(entry.get());
             AppPassword used = appPassword.get();
             return AcceptedLogin.of(
                     Authenticator.identity(entry.get(), used.id(), used.terms().expires())

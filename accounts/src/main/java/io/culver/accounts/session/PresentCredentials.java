@@ -6,6 +6,7 @@ import io.culver.accounts.credential.AppPasswords;
 import io.culver.accounts.credential.CredentialRepository;
 import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.password.Passwords;
+import io.culver.accounts.source.Leavers;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
@@ -21,20 +22,31 @@ import java.util.stream.Collectors;
  * written.
  */
 public record PresentCredentials(
-        AccountDirectory directory, CredentialRepository credentials, LoginsByAccountId names) {
+        AccountDirectory directory,
+        CredentialRepository credentials,
+        LoginsByAccountId names,
+        Leavers leavers) {
     /**
      * The credentials of one account, without their secrets.
      *
      * @param password its mark; absent if an earlier version has renamed the account, so that its
      *     id does not find it
      * @param ids of those besides the password
+     * @param hasLeft see {@link Leavers}
      */
     public record Found(
-            boolean mayLogIn, Optional<String> password, String secondFactor, Set<String> ids) {
+            boolean mayLogIn,
+            Optional<String> password,
+            String secondFactor,
+            Set<String> ids,
+            boolean hasLeft) {
         /** Whether a login may continue. Removing a second factor ends none. */
         public boolean bear(LoginBasis basis) {
             if (basis.credential().startsWith(AppPasswords.ID_PREFIX)) {
-                return mayLogIn && ids.contains(basis.credential());
+                return mayLogIn && !hasLeft && ids.contains(basis.credential());
+            }
+            if (hasLeft && basis.credential().equals(Identity.PASSWORD)) {
+                return false;
             }
             boolean isSame =
                     password.map(basis.password()::equals).orElse(true)
@@ -72,7 +84,8 @@ public record PresentCredentials(
                 mayLogIn,
                 entry.map(it -> Passwords.markOf(it.hash())),
                 LoginBasis.secondFactorIn(own),
-                own.stream().map(ExtraCredential::id).collect(Collectors.toUnmodifiableSet()));
+                own.stream().map(ExtraCredential::id).collect(Collectors.toUnmodifiableSet()),
+                entry.filter(leavers::include).isPresent());
     }
 
     private Optional<DirectoryEntry> entry(AccountId account, LoginName name) {

@@ -4,6 +4,7 @@ import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The systems that authenticate users beside the account directory.
@@ -29,6 +30,14 @@ public record IdentitySources(
          * wrong. Fails with {@code UNAVAILABLE} if the password cannot be checked.
          */
         Optional<ExternalUser> verify(LoginName user, Secret password);
+
+        /**
+         * Whether the source says that it has nobody with these names of one account. Can fail with
+         * {@code UNAVAILABLE}.
+         */
+        default boolean lacks(Set<LoginName> names) {
+            return false;
+        }
     }
 
     /** A directory that can be searched for users without their passwords. */

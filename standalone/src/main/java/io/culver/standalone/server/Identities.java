@@ -52,9 +52,11 @@ final class Identities {
                 ldap.servers().isEmpty()
                         ? Optional.empty()
                         : Optional.of(closers.add(directory(settings, clock)));
+        IdentitySources.Passwords passwords =
+                directory.isEmpty() ? IdentitySources.NONE.passwords() : directory.get();
         return new IdentitySources(
                 methods(settings, clock, closers),
-                directory.isEmpty() ? IdentitySources.NONE.passwords() : directory.get(),
+                ldap.hasAllUsers() ? passwords : passwords::verify,
                 directory.filter(_ -> ldap.addAccounts()).map(IdentitySources.Users.class::cast));
     }
 

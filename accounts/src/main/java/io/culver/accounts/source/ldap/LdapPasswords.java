@@ -25,6 +25,7 @@ import io.culver.model.Secret;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -119,6 +120,38 @@ public final class LdapPasswords
             Optional<SearchResultEntry> entry = entry(address);
             outage.end();
             return entry.map(this::login);
+        } catch (LDAPException e) {
+            throw unavailable(e);
+        }
+    }
+
+    /**
+     * Users may type another name than their account has, so the filter is also tried with any
+     * name.
+     */
+    @Override
+    public boolean lacks(Set<LoginName> names) {
+        try {
+            List<Filter> ways = new ArrayList<>();
+            Filter anyUser =
+                    Filter.create(config.filter().replace(USER, "*").replaceAll("\\*+", "*"));
+            for (LoginName name :
+                    names.stream().flatMap(it -> config.forms().of(it).stream()).toList()) {
+                ways.add(
+                        Filter.createANDFilter(
+                                Filter.createEqualityFilter(config.nameAttribute(), name.value()),
+                                Filter.createORFilter(filter(name), anyUser)));
+            }
+            var request =
+                    new SearchRequest(
+                            config.base(),
+                            SearchScope.SUB,
+                            Filter.createORFilter(ways),
+                            SearchRequest.NO_ATTRIBUTES);
+            request.setTimeLimitSeconds((int) LdapConnections.PATIENCE.toSeconds());
+            boolean isMissing = searches.search(request).getEntryCount() == 0;
+            outage.end();
+            return isMissing;
         } catch (LDAPException e) {
             throw unavailable(e);
         }
