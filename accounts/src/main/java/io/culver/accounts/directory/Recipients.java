@@ -68,6 +68,12 @@ public final class Recipients {
         this.senderRule = new SenderRule(this, routes::isSuspended);
     }
 
+    Optional<DirectoryEntry> entryOf(Recipient holder) {
+        return directory
+                .findQuickly(holder.user())
+                .filter(it -> it.account().equals(holder.account()));
+    }
+
     public Leavers leavers() {
         return leavers;
     }

@@ -37,9 +37,11 @@ public final class SenderRule {
         if (holder.isCatchAll() || recipients.isSuspended(address, holder)) {
             return all;
         }
-        all.put(holder.account(), holder.user());
+        if (recipients.entryOf(holder).filter(this::maySend).isPresent()) {
+            all.put(holder.account(), holder.user());
+        }
         for (DirectoryEntry it : delegates.apply(holder.account())) {
-            if (!it.isDisabled() && !isSuspended.test(it.login())) {
+            if (maySend(it)) {
                 all.put(it.account(), it.login());
             }
         }
@@ -52,5 +54,12 @@ public final class SenderRule {
                 .named(address)
                 .filter(it -> senders(address, it).containsKey(user))
                 .isPresent();
+    }
+
+    /** Nothing ends a login at the MTA, so each message is checked. */
+    private boolean maySend(DirectoryEntry user) {
+        return !user.isDisabled()
+                && !isSuspended.test(user.login())
+                && !recipients.leavers().includeForCertain(user);
     }
 }

@@ -214,6 +214,10 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
                     .senders(address, recipient)
                     .values()
                     .forEach(it -> found.addSenders(it.value()));
+            // Front ends take an empty list for that of an earlier node.
+            if (found.getSendersCount() == 0 && !isSuspended && !recipient.isCatchAll()) {
+                throw recipients.unknown(false);
+            }
         }
         Unary.answer(
                 response,
