@@ -41,6 +41,9 @@ public final class Groups {
     /** Of the index of all groups: 100,000 rows each are three million groups. */
     private static final int SECTIONS = 32;
 
+    /** For {@link #replace}: no group's rights, and the negative ones of all. */
+    public static final Set<GroupName> UNSTATED = Set.of(new GroupName("(unstated)"));
+
     private final AccountNames names;
     private final SharingRecords records;
     private final Registry registry;
@@ -173,7 +176,8 @@ public final class Groups {
      */
     public void replace(DirectoryEntry user, Set<GroupName> groups) {
         Set<GroupName> present = recorded(user.account());
-        Set<GroupName> all = new HashSet<>(groups);
+        Set<GroupName> all =
+                new HashSet<>(groups.equals(UNSTATED) ? Set.of(GroupName.UNKNOWN) : groups);
         boolean isPartial = groups.contains(GroupName.UNKNOWN);
         if (isPartial) {
             all.addAll(present);
@@ -186,7 +190,7 @@ public final class Groups {
                         .collect(Collectors.toCollection(HashSet::new));
         if (next.size() < all.size()) {
             next.add(GroupName.UNKNOWN);
-            if (!present.contains(GroupName.UNKNOWN)) {
+            if (!present.contains(GroupName.UNKNOWN) && !groups.equals(UNSTATED)) {
                 warnOfUnknown(user.login(), isPartial);
             }
         }

@@ -27,7 +27,7 @@ record GroupsClaim(String name) {
 
     /**
      * The groups of the user, if the provider decides about them. Providers omit the claim for a
-     * user without groups.
+     * user without groups, but also for a client that lacks it.
      *
      * @param hasFailed whether a further statement was requested in vain
      */
@@ -40,7 +40,7 @@ record GroupsClaim(String name) {
         return lists(statements)
                 .filter(GroupsClaim::isComplete)
                 .findFirst()
-                .or(() -> Optional.of(partial));
+                .or(() -> Optional.of(partial.isEmpty() ? Groups.UNSTATED : partial));
     }
 
     private Stream<Set<GroupName>> lists(List<Map<String, Object>> statements) {
