@@ -153,6 +153,11 @@ public final class AccountNames {
                         });
     }
 
+    /** Fails if a group has this address, whose mail the account would take. */
+    public void requireNoGroup(LoginName name) {
+        requireFree.accept(name);
+    }
+
     void checkNewLogin(LoginName login) {
         NewNames.checkChosenLogin(login);
         requireFree.accept(login);
@@ -188,6 +193,11 @@ public final class AccountNames {
         for (int attempt = 0; attempt < AccountLimits.LOST_RACES; attempt++) {
             DirectoryEntry entry = entry(login);
             DirectoryEntry next = change.apply(entry);
+            for (LoginName name : next.names()) {
+                if (!entry.names().contains(name)) {
+                    FoldedNames.requireNoTwin(name, entry.account(), directory);
+                }
+            }
             switch (directory.replace(entry, next)) {
                 case DONE -> {
                     if (!next.login().equals(entry.login())

@@ -215,6 +215,7 @@ public final class Accounts {
             return known.get();
         }
         NewNames.checkLogin(login);
+        names.requireNoGroup(login);
         var entry = new DirectoryEntry(login, new AccountId(newId()), PasswordHash.NONE);
         return create(entry, Map.of())
                 ? entry
@@ -246,6 +247,7 @@ public final class Accounts {
      */
     private boolean create(DirectoryEntry entry, Map<QuotaResource, QuotaSetting> quota) {
         AccountId account = entry.account();
+        entry.names().forEach(it -> FoldedNames.requireNoTwin(it, account, directory));
         directory.requireRoom(entry.login(), quota);
         mail.create(account, quota);
         try {

@@ -74,6 +74,11 @@ public final class Recipients {
                 .filter(it -> it.account().equals(holder.account()));
     }
 
+    /** For the tables of Postfix, which asks for a {@linkplain FoldedNames folded name}. */
+    public Optional<Recipient> findTwin(LoginName address) {
+        return FoldedNames.twinsOf(address).stream().flatMap(it -> named(it).stream()).findFirst();
+    }
+
     public Leavers leavers() {
         return leavers;
     }

@@ -199,9 +199,11 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
         LoginName address = NameCodec.loginName(request.getAddress());
         // Front ends up to 0.4 do not say why they ask.
         boolean mayDeliver = request.getForDelivery() || !request.getForLookup();
+        Optional<Recipient> exact = recipients.find(address, mayDeliver);
+        boolean mayBeFolded =
+                request.getForLookup() && exact.map(Recipient::isCatchAll).orElse(true);
         Recipient recipient =
-                recipients
-                        .find(address, mayDeliver)
+                (mayBeFolded ? recipients.findTwin(address).or(() -> exact) : exact)
                         .orElseThrow(() -> recipients.unknown(request.getForDelivery()));
         boolean isSuspended = recipients.isSuspended(address, recipient);
         if (isSuspended && !request.getForLookup()) {

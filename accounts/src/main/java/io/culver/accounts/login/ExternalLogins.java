@@ -105,7 +105,10 @@ public final class ExternalLogins {
             try {
                 return accounts.findOrAdd(user.login());
             } catch (MailException e) {
-                boolean isRefused = e.error() == MailError.INVALID || e.error() == MailError.LIMIT;
+                boolean isRefused =
+                        e.error() == MailError.INVALID
+                                || e.error() == MailError.ALREADY_EXISTS
+                                || e.error() == MailError.LIMIT;
                 throw isRefused
                         ? SignOnRefusal.NOT_ADDED.because(String.valueOf(e.getMessage()))
                         : e;

@@ -36,6 +36,7 @@ public record UndeleteAccount(
                         account,
                         entry -> {
                             access.requireUnprotected(on.caller(), entry.account());
+                            entry.names().forEach(on.accounts().names()::requireNoGroup);
                             return entry.with(
                                     entry.login(),
                                     entry.aliases().stream()

@@ -102,6 +102,7 @@ public record Destination(
                     : new MailException(
                             MailError.ALREADY_EXISTS, "Another account has the name " + name);
         }
+        users.names().requireNoGroup(name);
     }
 
     private static MailException isHere() {
