@@ -130,9 +130,16 @@ public final class Recipients {
         }
         Optional<GroupName> group = routes.group(withoutDetail(address).orElse(address));
         if (group.isEmpty()) {
-            return sources.users()
-                    .flatMap(users -> lookUp(address, users))
-                    .or(() -> catchAll(address));
+            Optional<Recipient> other =
+                    sources.users()
+                            .flatMap(users -> lookUp(address, users))
+                            .or(() -> catchAll(address));
+            if (isForDelivery
+                    && other.filter(Recipient::isCatchAll).isPresent()
+                    && mayLackAccounts.getAsBoolean()) {
+                throw unknown(true); // it may be the mail of an account that is not recovered yet
+            }
+            return other;
         }
         if (isForDelivery && !members.addresses(group.get(), address).isEmpty()) {
             throw new MailException(
