@@ -67,7 +67,7 @@ public final class Authenticator {
 
     private void requireUnsuspended(LoginName user) {
         if (isSuspended.test(user)) {
-            throw SignOnRefusal.DISABLED.because("its domain is suspended");
+            throw SignOnRefusal.suspended();
         }
     }
 

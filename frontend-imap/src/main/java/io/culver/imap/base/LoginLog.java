@@ -2,6 +2,7 @@ package io.culver.imap.base;
 
 import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.State;
+import io.culver.model.login.SignOnRefusal;
 import io.culver.proto.log.AuditLine;
 import io.culver.proto.log.LogFacts;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -68,7 +69,7 @@ final class LoginLog {
                 .reason(reason)
                 .with("mechanism", mechanism)
                 .with("user.name", user)
-                .log(result.message);
+                .log(SignOnRefusal.isSuspension(reason) ? Result.REFUSED.message : result.message);
     }
 
     private void count(String mechanism, Result result) {

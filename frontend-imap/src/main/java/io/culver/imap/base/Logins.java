@@ -22,6 +22,7 @@ import io.culver.model.MailException;
 import io.culver.model.NameForm;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
+import io.culver.model.login.SignOnRefusal;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -126,7 +127,7 @@ final class Logins {
                     end(Result.UNAVAILABLE, reason);
                     throw refusal;
                 }
-                end(Result.FAILED, reason);
+                end(SignOnRefusal.isSuspension(reason) ? Result.REFUSED : Result.FAILED, reason);
                 return refuse(out);
             } catch (RuntimeException fault) {
                 end(Result.UNAVAILABLE, "Internal error");

@@ -2,6 +2,7 @@ package io.culver.lmtp.auth;
 
 import io.culver.model.AccountId;
 import io.culver.model.login.LoginClient;
+import io.culver.model.login.SignOnRefusal;
 import io.culver.proto.log.AuditLine;
 import io.culver.proto.log.LogFacts;
 import io.micrometer.core.instrument.Counter;
@@ -52,6 +53,12 @@ final class SenderLog {
                 .with(LogFacts.ACCOUNT, outcome.account().map(AccountId::toString).orElse(""))
                 .with("mechanism", client.mechanism())
                 .with("user.name", outcome.user())
-                .log(isOk ? "Login succeeded" : "Login " + result);
+                .log(
+                        isOk
+                                ? "Login succeeded"
+                                : "Login "
+                                        + (SignOnRefusal.isSuspension(outcome.reason())
+                                                ? "refused"
+                                                : result));
     }
 }

@@ -29,6 +29,8 @@ public enum SignOnRefusal {
     NOT_ADDED("The user's account cannot be added"),
     DISABLED("Account disabled");
 
+    private static final String SUSPENDED = "its domain is suspended";
+
     private final MailError error;
     private final String text;
 
@@ -65,5 +67,15 @@ public enum SignOnRefusal {
     /** A refusal with a detail for the log. */
     public MailException because(String detail) {
         return new MailException(error, text + ": " + detail);
+    }
+
+    /** The refusal of a right credential in a suspended domain. */
+    public static MailException suspended() {
+        return DISABLED.because(SUSPENDED);
+    }
+
+    /** Such a login is no guess, and must not get its address banned. */
+    public static boolean isSuspension(String reason) {
+        return reason.equals(DISABLED.text + ": " + SUSPENDED);
     }
 }
