@@ -14,7 +14,9 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Paged;
 import io.culver.node.api.Right;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -49,7 +51,14 @@ public record ListGroups(
                 it -> access.has(on.caller(), it) && it.value().compareTo(after.orElse("")) > 0;
         if (group.isPresent()) {
             List<LoginName> users =
-                    groups.users(group.get()).stream().filter(isWanted).limit(pageSize()).toList();
+                    groups.accounts(group.get()).entrySet().stream()
+                            .filter(it -> isWanted.test(it.getValue()))
+                            .sorted(Comparator.comparing(it -> it.getValue().value()))
+                            // A deleted account stays in its groups, and another may have its name.
+                            .filter(it -> on.directory().findDeletion(it.getKey()).isEmpty())
+                            .map(Map.Entry::getValue)
+                            .limit(pageSize())
+                            .toList();
             return new Page(List.of(), users, next(users));
         }
         List<GroupName> page =

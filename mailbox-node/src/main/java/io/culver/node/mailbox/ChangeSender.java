@@ -39,7 +39,12 @@ public record ChangeSender(
         @Argument(label = "USER", text = "Login names.", repeats = true) Grantee user,
         @Argument(option = "--remove", text = "Takes the right away.") boolean remove,
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
-        implements Operation<MailboxTopic, Operation.Done> {
+        implements Operation<MailboxTopic, ChangeSender.Changed> {
+    /**
+     * @param wasNoSender whether there was nothing to remove
+     */
+    public record Changed(boolean wasNoSender) {}
+
     @Override
     public Audit audit() {
         return Audit.of(remove ? "remove-sender" : "add-sender")
@@ -48,7 +53,7 @@ public record ChangeSender(
     }
 
     @Override
-    public Done run(Call<MailboxTopic> on) {
+    public Changed run(Call<MailboxTopic> on) {
         DirectoryEntry owner = on.accounts().names().entry(account);
         if (!remove) {
             on.topic().ownPassword().require(on.caller(), owner, presentPassword);
@@ -57,8 +62,10 @@ public record ChangeSender(
             record(on, owner, AccessTrail.Kind.SENDER_ADDED);
         } else if (on.topic().delegates().remove(owner.account(), user.name())) {
             record(on, owner, AccessTrail.Kind.SENDER_REMOVED);
+        } else {
+            return new Changed(true);
         }
-        return new Done();
+        return new Changed(false);
     }
 
     private void requireOtherUser(Call<MailboxTopic> on, AccountId owner) {
@@ -78,7 +85,13 @@ public record ChangeSender(
     }
 
     @Override
-    public void print(Done done, Output out) {
+    public void print(Changed result, Output out) {
+        if (result.wasNoSender()) {
+            out.line(
+                    "nothing was removed: %s is not among the senders that 'mailbox shares' lists",
+                    user);
+            return;
+        }
         out.line("%s %s send as %s", user, remove ? "may not" : "may", account);
     }
 }
