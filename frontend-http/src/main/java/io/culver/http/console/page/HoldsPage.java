@@ -200,9 +200,9 @@ public final class HoldsPage {
                 words(form.entered("custodians")),
                 beginning(form, "since"),
                 beginning(form, "before"),
-                text.apply("from"),
-                text.apply("to"),
-                text.apply("address"),
+                addresses(form.entered("from")),
+                addresses(form.entered("to")),
+                addresses(form.entered("address")),
                 text.apply("subject"),
                 text.apply("text"),
                 form.has("withDocuments"));
@@ -210,6 +210,18 @@ public final class HoldsPage {
 
     private static Optional<Instant> beginning(Form form, String day) {
         return form.date(day).map(it -> it.atStartOfDay(form.zone()).toInstant());
+    }
+
+    /** A name can have spaces and commas, so only addresses are taken apart. */
+    private static List<String> addresses(String text) {
+        String separator =
+                text.indexOf('@') == text.lastIndexOf('@')
+                        ? ";"
+                        : "[,;]|(?<=\\.\\w{1,63})\\s+(?=\\S*@)";
+        return Stream.of(text.split(separator, -1))
+                .map(String::strip)
+                .filter(it -> !it.isEmpty())
+                .toList();
     }
 
     private static List<String> words(String text) {

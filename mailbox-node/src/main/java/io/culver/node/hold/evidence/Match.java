@@ -1,6 +1,7 @@
 package io.culver.node.hold.evidence;
 
 import io.culver.mime.MimeLimits;
+import io.culver.mime.TransferEncoding;
 import io.culver.mime.text.AttachedDocuments;
 import io.culver.mime.text.FoldedMail;
 import io.culver.mime.text.MailText;
@@ -8,7 +9,9 @@ import io.culver.mime.text.TextSpans;
 import io.culver.model.BodyPart;
 import io.culver.model.MessageMeta;
 import io.culver.model.Span;
+import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Whether a message has the texts of a query. In doubt, the answer is never {@link #NO}. */
@@ -20,6 +23,8 @@ enum Match {
     /** Not within {@link MimeLimits}, but maybe beyond them. */
     TOO_LONG;
 
+    private static final Pattern QUOTE_MARKS = Pattern.compile("\n[> \t]*+");
+
     static Match of(Query query, StoredMessage message) {
         if (query.needsHeader() && !query.matchesHeader(FoldedMail.of(message.header()))) {
             return hasLongHeader(message.meta()) ? TOO_LONG : NO;
@@ -28,7 +33,8 @@ enum Match {
             return YES;
         }
         MailText text = message.text();
-        if (query.matchesText(FoldedMail.of(text))) {
+        if (query.matchesText(FoldedMail.of(text))
+                || query.matchesText(FoldedMail.of(unquoted(text)))) {
             return YES;
         }
         BodyPart structure = message.meta().structure();
@@ -45,6 +51,18 @@ enum Match {
         return isCut ? TOO_LONG : NO;
     }
 
+    /** The texts with quotations, without the marks that break their phrases. */
+    private static MailText unquoted(MailText text) {
+        return new MailText(
+                text.email(),
+                List.of(),
+                List.of(),
+                text.body().stream()
+                        .filter(it -> it.contains("\n>") || it.contains("\n >"))
+                        .map(it -> QUOTE_MARKS.matcher(it).replaceAll(" "))
+                        .toList());
+    }
+
     private static boolean hasLongHeader(MessageMeta meta) {
         if (meta.structure().header().length() < MimeLimits.HEADER_LINES_MAX) {
             return false;
@@ -58,7 +76,8 @@ enum Match {
     private static boolean isOpaque(BodyPart part) {
         return part instanceof BodyPart.Leaf
                 && part.body().length() > 0
-                && (part.fields().type().octets().equalsIgnoreCase("multipart")
+                && (TransferEncoding.of(part.fields().encoding()).isEmpty()
+                        || part.fields().type().octets().equalsIgnoreCase("multipart")
                         || part.fields()
                                 .subtype()
                                 .octets()

@@ -1,6 +1,7 @@
 package io.culver.node.hold.evidence;
 
 import io.culver.mime.text.FoldedMail;
+import io.culver.model.DomainSpelling;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.SearchCriteria;
@@ -8,8 +9,11 @@ import io.culver.node.api.WrongUsage;
 import io.culver.node.hold.Custodian;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Selects messages. Each criterion that is given must match, by any of its values.
@@ -98,14 +102,35 @@ public record Query(
 
     /** Needs only fields that a slim meta has. */
     boolean matchesHeader(FoldedMail mail) {
-        return isInAny(mail, from, "from", "sender")
-                && isInAny(mail, to, "to", "cc", "bcc")
-                && isInAny(mail, address, "from", "sender", "reply-to", "to", "cc", "bcc")
+        return isInAny(mail, spellings(from), "from", "sender")
+                && isInAny(mail, spellings(to), "to", "cc", "bcc", "delivered-to")
+                && isInAny(
+                        mail,
+                        spellings(address),
+                        "from",
+                        "sender",
+                        "reply-to",
+                        "to",
+                        "cc",
+                        "bcc",
+                        "delivered-to")
                 && isInAny(mail, subject, "subject");
     }
 
     boolean matchesText(FoldedMail mail) {
         return text.stream().map(SearchCriteria.Text::new).anyMatch(mail::contains);
+    }
+
+    /** Mail has an international domain in either spelling. */
+    private static List<String> spellings(List<String> addresses) {
+        Set<String> all = new LinkedHashSet<>(addresses);
+        for (String it : addresses) {
+            int at = it.lastIndexOf('@') + 1;
+            String domain = it.substring(at).toLowerCase(Locale.ROOT);
+            all.add(it.substring(0, at) + DomainSpelling.unicode(domain));
+            DomainSpelling.ascii(domain).ifPresent(ascii -> all.add(it.substring(0, at) + ascii));
+        }
+        return List.copyOf(all);
     }
 
     private static boolean isInAny(FoldedMail mail, List<String> values, String... fields) {
