@@ -23,8 +23,11 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,15 +90,25 @@ public record Evidence(Sources sources, StoredFiles files, Path data, Clock cloc
 
     private static void writeActions(Order order, Consumer<byte[]> out) {
         out.accept(Csv.header("time,action,by,request,arguments,accounts"));
+        Set<String> exported =
+                order.custodians().stream()
+                        .map(it -> it.id().toString())
+                        .collect(Collectors.toSet());
+        // The arguments of other actions name other suspects and words. The heading has this one's.
+        boolean isWhole = order.query().equals(Query.ALL);
         for (MatterAction it : order.actions()) {
-            out.accept(
-                    Csv.line(
-                            it.time(),
-                            it.kind(),
-                            it.by(),
-                            it.request(),
-                            it.arguments(),
-                            it.accounts()));
+            List<String> accounts =
+                    it.accounts().stream().filter(id -> isWhole || exported.contains(id)).toList();
+            if (it.accounts().isEmpty() || !accounts.isEmpty()) {
+                out.accept(
+                        Csv.line(
+                                it.time(),
+                                it.kind(),
+                                it.by(),
+                                it.request(),
+                                it.arguments().filter(_ -> isWhole),
+                                accounts));
+            }
         }
     }
 
