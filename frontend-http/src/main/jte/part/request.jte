@@ -38,8 +38,8 @@
         !{var action = Link.to(isOwn ? "/holds/run" : "/holds/approve", "matter", shown.matter(), "request", request.request());}
         @template.part.button(v, action, isOwn ? "holds.run" : "holds.approve", String.valueOf(request.request()), "primary")
     @endif
-    @if(v.administers(WithdrawRequest.class) && (isOwn || hasApproved) && request.state() != HoldRequest.State.BEGUN)
+    @if(v.administers(WithdrawRequest.class) && (isOwn || hasApproved || isWaiting) && request.state() != HoldRequest.State.BEGUN)
         !{var action = Link.to("/holds/withdraw", "matter", shown.matter(), "request", request.request());}
-        @template.part.button(v, action, "holds.withdraw", String.valueOf(request.request()))
+        @template.part.button(v, action, isOwn || hasApproved ? "holds.withdraw" : "holds.decline", String.valueOf(request.request()))
     @endif
 </li>

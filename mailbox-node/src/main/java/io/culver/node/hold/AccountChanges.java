@@ -2,13 +2,17 @@ package io.culver.node.hold;
 
 import io.culver.accounts.directory.AccountDeletion;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.owner.CallOrigin;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.model.AccountId;
+import io.culver.model.LoginName;
 import io.culver.model.MailException;
+import io.culver.model.Origin;
 import io.culver.node.hold.store.HoldStore;
 import io.culver.node.hold.store.Matter;
 import io.culver.node.hold.store.MatterAction;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,8 +41,10 @@ record AccountChanges(HoldStore store, AccountLog logs) implements AccountDeleti
                     closes
                             ? MatterAction.Kind.ACCOUNT_DELETED
                             : MatterAction.Kind.ACCOUNT_UNDELETED;
-            store.actions(matter)
-                    .add(MatterAction.of(store.clock().instant(), kind, List.of(account)));
+            MatterAction action = MatterAction.of(store.clock().instant(), kind, List.of(account));
+            Optional<LoginName> by =
+                    CallOrigin.current() instanceof Origin.Operator it ? it.by() : Optional.empty();
+            store.actions(matter).add(by.map(name -> action.doneBy(name.value())).orElse(action));
         }
     }
 

@@ -137,7 +137,8 @@ public record Approvals(
     HoldRequest withdraw(Matter matter, long number, Caller caller) {
         HoldRequest request = requireOpen(matter, number);
         Person officer = callers.personOf(caller);
-        if (!request.askerId().equals(officer.id())
+        if (request.state() != State.WAITING
+                && !request.askerId().equals(officer.id())
                 && !request.approverId().equals(Optional.of(officer.id()))) {
             throw new MailException(
                     MailError.PERMISSION_DENIED,

@@ -1,10 +1,15 @@
 package io.culver.node.hold;
 
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.node.hold.store.Hold;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An account that a matter keeps.
@@ -21,5 +26,20 @@ public record Custodian(AccountId id, LoginName login, Optional<Hold> hold) {
     /** Its name when the hold was placed. */
     LoginName firstLogin() {
         return hold.map(Hold::login).orElse(login);
+    }
+
+    /**
+     * The other accounts that have a name of this one now. An order names an address, so officers
+     * must decide about them.
+     */
+    public List<AccountId> successors(AccountDirectory directory) {
+        Set<LoginName> names = new HashSet<>(List.of(login, firstLogin()));
+        directory.findDeletion(id).ifPresent(it -> names.addAll(it.entry().names()));
+        return names.stream()
+                .flatMap(it -> directory.findQuickly(it).stream())
+                .map(DirectoryEntry::account)
+                .filter(it -> !it.equals(id))
+                .distinct()
+                .toList();
     }
 }

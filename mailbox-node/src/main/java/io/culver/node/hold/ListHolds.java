@@ -1,5 +1,6 @@
 package io.culver.node.hold;
 
+import io.culver.model.LoginName;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -16,8 +17,10 @@ import io.culver.node.hold.store.MatterName;
 import io.culver.node.hold.store.Matters;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the row of each account of the matters in a page. */
 @Description(
@@ -30,8 +33,18 @@ import java.util.Optional;
         text = {"Lists the matters for which accounts are under legal hold."})
 public record ListHolds(
         @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,
-        @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
+        @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit,
+        @Argument(
+                        option = "--account",
+                        label = "NAME",
+                        text =
+                                "Only the matters with an account of this name or id, also a deleted one.")
+                Optional<String> account)
         implements Operation<HoldTopic, ListHolds.Page>, Paged {
+    public ListHolds(Optional<String> after, Optional<Integer> limit) {
+        this(after, limit, Optional.empty());
+    }
+
     /**
      * A matter with the number of its accounts.
      *
@@ -59,10 +72,27 @@ public record ListHolds(
     public Page run(Call<HoldTopic> on) {
         List<Matter> page = on.topic().matters().after(after.orElse(""), pageSize(), on.caller());
         return new Page(
-                page.stream().map(it -> listed(it, on.topic())).toList(),
+                page.stream()
+                        .filter(it -> account.map(name -> has(it, name, on)).orElse(true))
+                        .map(it -> listed(it, on.topic()))
+                        .toList(),
                 page.size() < pageSize()
                         ? Optional.empty()
                         : Optional.of(Matters.position(page.getLast().name())));
+    }
+
+    private static boolean has(Matter matter, String nameOrId, Call<HoldTopic> on) {
+        var name = new LoginName(nameOrId);
+        Set<String> ids = new HashSet<>(Set.of(nameOrId));
+        on.directory().findQuickly(name).ifPresent(it -> ids.add(it.account().toString()));
+        on.directory()
+                .findDeletions(name.spellings())
+                .forEach(it -> ids.add(it.entry().account().toString()));
+        return on.topic().matters().asListed(matter).stream()
+                .anyMatch(it ->
+                        ids.contains(it.id().toString())
+                                || name.spellings().contains(it.login())
+                                || name.spellings().contains(it.firstLogin()));
     }
 
     private static Listed listed(Matter matter, HoldTopic topic) {

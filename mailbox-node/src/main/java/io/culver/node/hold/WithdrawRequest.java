@@ -21,7 +21,10 @@ import io.culver.node.hold.store.MatterName;
         limitsItself = true,
         json = true,
         takesLong = true,
-        text = {"Withdraws a request that you have made or approved, unless its work has begun."})
+        text = {
+            "Withdraws a request that you have made or approved, unless its work has begun.",
+            "Any officer of the matter can decline a waiting request in this way."
+        })
 public record WithdrawRequest(
         @Argument(label = "MATTER", text = MatterName.TEXT) MatterName matter,
         @Argument(label = "REQUEST", text = "The number of the request.") long request)

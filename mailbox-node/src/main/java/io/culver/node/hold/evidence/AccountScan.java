@@ -28,6 +28,9 @@ record AccountScan(
         if (custodian.hold().filter(Hold::late).isPresent()) {
             addGap(Gap.Reason.LATE);
         }
+        if (custodian.successors(sources.directory()).stream().anyMatch(this::isLeftOut)) {
+            addGap(Gap.Reason.READDRESSED);
+        }
         if (order.isForked(custodian)) {
             addGap(Gap.Reason.FORKED);
         }
@@ -68,6 +71,10 @@ record AccountScan(
         if (past.isDamaged()) {
             addGap(Gap.Reason.LOG_DAMAGED);
         }
+    }
+
+    private boolean isLeftOut(AccountId account) {
+        return order.custodians().stream().noneMatch(it -> it.id().equals(account));
     }
 
     private boolean wasMoved() {

@@ -2,6 +2,7 @@ package io.culver.node.hold.evidence;
 
 import io.culver.accounts.directory.Groups;
 import io.culver.accounts.history.LoginHistory;
+import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Registry;
 import io.culver.file.Volume;
 import io.culver.mailbox.owner.AccountOwners;
@@ -50,7 +51,8 @@ public record Evidence(Sources sources, StoredFiles files, Path data, Clock cloc
             AccountOwners owners,
             Groups groups,
             LoginHistory logins,
-            Access access) {}
+            Access access,
+            AccountDirectory directory) {}
 
     /** Ends, and deletes its file, if {@code progress} throws. */
     public Findings collect(Order order, Consumer<Findings> progress) {

@@ -40,7 +40,8 @@ public record EvidenceTopic(
                         core.mail().owners(),
                         new Groups(core.accounts().store()),
                         core.accounts().loginHistory(),
-                        approvals.access());
+                        approvals.access(),
+                        core.accounts().store().directory());
         return new EvidenceTopic(
                 approvals, new Evidence(sources, files, data, core.node().clock()), lostPrimary);
     }

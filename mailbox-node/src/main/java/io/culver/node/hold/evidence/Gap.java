@@ -23,7 +23,9 @@ public record Gap(LoginName custodian, Optional<EmailId> email, Reason reason) {
         LOGINS_DAMAGED("the history of logins is damaged"),
         LATE("the account's erasure may have begun before the hold"),
         FORKED("a forced promotion may have left mail or history at the former primary"),
-        MOVED("the account was moved to another installation, which has its later mail");
+        MOVED("the account was moved to another installation, which has its later mail"),
+        READDRESSED(
+                "an address of the account now leads to another account, which is not included");
 
         private final String text;
 

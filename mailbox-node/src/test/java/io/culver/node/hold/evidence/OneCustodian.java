@@ -62,7 +62,8 @@ abstract class OneCustodian {
                         owners(),
                         new Groups(store.accounts()),
                         node.core().accounts().loginHistory(),
-                        node.node.access().access());
+                        node.node.access().access(),
+                        store.accounts().directory());
         evidence = new Evidence(sources, node.node.tasks().files(), data, clock);
     }
 
