@@ -86,6 +86,10 @@ public final class AccountDeletion {
                 Intent.Kind.UNDELETE, it -> names.find(it.intent()).ifPresent(this::reopen));
     }
 
+    public FormerAccounts former() {
+        return new FormerAccounts(store.registry());
+    }
+
     public void add(Watcher watcher) {
         watchers.add(watcher);
     }
@@ -311,6 +315,7 @@ public final class AccountDeletion {
 
     private void keep(DirectoryEntry entry) {
         mail.shares(entry.account()).recordIn(store.sharing(), entry.account(), entry.login());
+        former().remove(entry.account());
         directory.forgetDeletion(entry.account());
     }
 

@@ -140,6 +140,14 @@ public final class AccountSections {
                             Fate.Pack.STAYS,
                             Erasure.byTopic("at the operation's end")));
 
+    public static final Section FORMER =
+            new Section(
+                    "former-XYZ",
+                    Section.ACCOUNT_ID,
+                    "none: the deleted account is of an earlier holder of its domain",
+                    Bound.readByName("deleted accounts / 4,096"),
+                    Fate.ofAccount(SHIPPED, Fate.Pack.DROPPED, Erasure.WITH_LOG));
+
     public static final Section DELETED_AS =
             new Section(
                     "deleted-as ID",
@@ -176,7 +184,8 @@ public final class AccountSections {
                     NAMES,
                     INTENTS,
                     DELETED_AS,
-                    DELETED_IN);
+                    DELETED_IN,
+                    FORMER);
 
     private AccountSections() {}
 }

@@ -1,6 +1,8 @@
 package io.culver.node.account;
 
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.node.access.Access;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -35,6 +37,10 @@ public record UndeleteAccount(
                 .undelete(
                         account,
                         entry -> {
+                            if (on.hides(entry.account())) {
+                                throw new MailException(
+                                        MailError.NO_SUCH_ACCOUNT, "No such account");
+                            }
                             access.requireUnprotected(on.caller(), entry.account());
                             entry.names().forEach(on.accounts().names()::requireNoGroup);
                             return entry.with(

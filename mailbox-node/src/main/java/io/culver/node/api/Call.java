@@ -3,6 +3,7 @@ package io.culver.node.api;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.mailbox.owner.CallOrigin;
+import io.culver.model.AccountId;
 import io.culver.model.Origin;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -34,5 +35,10 @@ public record Call<T extends Topic>(
     public Origin origin() {
         return new Origin.Operator(
                 caller.name(), caller.name().isPresent() && !caller.isAdministrator());
+    }
+
+    /** Whether a deleted account is of an earlier holder of the caller's domain. */
+    public boolean hides(AccountId deleted) {
+        return !caller().hasAllDomains() && accounts().deletion().former().contains(deleted);
     }
 }

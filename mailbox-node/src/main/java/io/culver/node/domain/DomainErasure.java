@@ -64,7 +64,7 @@ public record DomainErasure(
                 new Erased(
                         dismissals.takeAway(domain),
                         eraseGroups(domain),
-                        restorable(domain),
+                        setAside(domain),
                         catchAll));
     }
 
@@ -124,24 +124,23 @@ public record DomainErasure(
                 .isPresent();
     }
 
-    private List<LoginName> restorable(DomainName domain) {
+    /** Hides the deleted accounts from the next holder, and returns some. */
+    private List<LoginName> setAside(DomainName domain) {
         List<LoginName> found = new ArrayList<>();
         Consumer<Deletion> visitor =
                 it -> {
-                    if (found.size() < NAMES
-                            && isIn(domain, it.entry())
-                            && accounts.deletion().isRestorable(it)) {
+                    if (isIn(domain, it.entry()) && accounts.deletion().isRestorable(it)) {
+                        accounts.deletion().former().add(it.entry().account());
                         found.add(it.entry().login());
                     }
                 };
         if (deletionIndex.isComplete()) {
-            indexed(domain)
-                    .takeWhile(_ -> found.size() < NAMES)
-                    .forEach(it -> domains.directory().findDeletion(it).ifPresent(visitor));
+            indexed(domain).forEach(it -> domains.directory().findDeletion(it).ifPresent(visitor));
+
         } else {
             domains.directory().forEachDeletion(visitor);
         }
-        return found;
+        return found.stream().limit(NAMES).toList();
     }
 
     private Stream<AccountId> indexed(DomainName domain) {

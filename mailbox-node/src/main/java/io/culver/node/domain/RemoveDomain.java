@@ -102,7 +102,7 @@ public record RemoveDomain(
             out.note("group " + group.value() + " still has users: remove them, and repeat this");
         }
         for (LoginName name : erased.deletedAccounts()) {
-            out.note("a new holder of the domain could undelete " + name + ": see site erase");
+            out.note("only those with all domains can still undelete " + name + ": see site erase");
         }
     }
 }

@@ -62,7 +62,9 @@ public record ListDeletedAccounts(
                     }
                     String position = positionOf(it);
                     boolean isBehind = after.isEmpty() || position.compareTo(after.get()) < 0;
-                    if (isBehind && on.topic().access().has(on.caller(), it.entry().login())) {
+                    if (isBehind
+                            && on.topic().access().has(on.caller(), it.entry().login())
+                            && !on.hides(it.entry().account())) {
                         newest.put(position, it);
                     }
                     if (newest.size() > size) {

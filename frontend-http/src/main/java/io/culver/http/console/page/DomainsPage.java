@@ -125,8 +125,13 @@ final class DomainsPage {
     }
 
     private static Response remove(Visit visit) {
-        var _ = visit.run(new RemoveDomain(domain(visit)));
-        return visit.done("/domains", "domain-removed");
+        RemoveDomain.Removed removed = visit.run(new RemoveDomain(domain(visit)));
+        boolean leavesAccess =
+                !removed.administrators().isEmpty()
+                        || removed.erased()
+                                .filter(it -> it.catchAll().isPresent() || !it.groups().isEmpty())
+                                .isPresent();
+        return visit.done("/domains", leavesAccess ? "domain-partly-removed" : "domain-removed");
     }
 
     private static Response audit(Visit visit) {
