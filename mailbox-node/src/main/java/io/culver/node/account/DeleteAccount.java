@@ -60,6 +60,9 @@ public record DeleteAccount(
         } else {
             on.accounts().deletion().delete(account);
         }
+        if (now) {
+            Audit.logErasure(on.caller(), account, id);
+        }
         try {
             on.topic().sources().delete(id);
         } catch (IOException e) {

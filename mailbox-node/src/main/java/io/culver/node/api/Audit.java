@@ -1,9 +1,11 @@
 package io.culver.node.api;
 
+import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.proto.log.AuditLine;
+import io.culver.proto.log.LogFacts;
 
 /**
  * What the audit log records of a call. Empty texts are left out.
@@ -46,5 +48,17 @@ public record Audit(String action, String account, String newName, String group)
 
     public Audit withGroup(GroupName name) {
         return new Audit(action, account, newName, name.value());
+    }
+
+    /**
+     * An operator must repeat erasures after a restore, and a name can have had several accounts.
+     */
+    public static void logErasure(Caller caller, LoginName name, AccountId account) {
+        new AuditLine(caller.address().orElse(null))
+                .event("iam", "order-erasure", true)
+                .with("user.name", caller.name().map(LoginName::value).orElse(""))
+                .with("user.target.name", name.value())
+                .with(LogFacts.ACCOUNT, account.toString())
+                .log("Erasure ordered");
     }
 }

@@ -48,7 +48,7 @@ public record EraseAccount(
     public Operation.Done run(Call<SiteTopic> on) {
         var erasure =
                 new SiteErasure(on.topic().node(), on.caller().rights().contains(Right.HOLDS));
-        var _ = SiteTopic.calling(() -> erasure.erase(account, id));
+        Audit.logErasure(on.caller(), account, SiteTopic.calling(() -> erasure.erase(account, id)));
         return new Operation.Done();
     }
 
