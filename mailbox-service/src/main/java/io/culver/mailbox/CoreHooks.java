@@ -1,6 +1,7 @@
 package io.culver.mailbox;
 
 import io.culver.mailbox.owner.LogReceiver;
+import io.culver.mailbox.owner.LogReceiver.Decided;
 import io.culver.model.AccountId;
 import io.culver.model.Undelivered;
 import java.util.ArrayList;
@@ -15,6 +16,8 @@ import java.util.function.Predicate;
  */
 public final class CoreHooks {
     private final List<LogReceiver> receivers = new CopyOnWriteArrayList<>();
+    private final List<BiConsumer<AccountId, LogReceiver.Decided>> checks =
+            new CopyOnWriteArrayList<>();
     private final List<Predicate<AccountId>> sweepers = new CopyOnWriteArrayList<>();
 
     private volatile BiConsumer<AccountId, Undelivered> undelivered = (_, _) -> {};
@@ -41,7 +44,26 @@ public final class CoreHooks {
         undelivered.accept(account, mail);
     }
 
-    LogReceiver.Ended beforeCommit(AccountId account, List<LogReceiver.Decided> entries) {
+    /** Adds what can {@linkplain LogReceiver#check refuse} a request. */
+    public void onDecision(BiConsumer<AccountId, LogReceiver.Decided> check) {
+        checks.add(check);
+    }
+
+    LogReceiver asReceiver() {
+        return new LogReceiver() {
+            @Override
+            public void check(AccountId account, Decided entry) {
+                checks.forEach(it -> it.accept(account, entry));
+            }
+
+            @Override
+            public Ended beforeCommit(AccountId account, List<Decided> entries) {
+                return CoreHooks.this.beforeCommit(account, entries);
+            }
+        };
+    }
+
+    private LogReceiver.Ended beforeCommit(AccountId account, List<LogReceiver.Decided> entries) {
         List<LogReceiver.Ended> all = new ArrayList<>(receivers.size());
         receivers.forEach(it -> all.add(it.beforeCommit(account, entries)));
         return (base, isAppended) -> all.forEach(it -> it.accept(base, isAppended));

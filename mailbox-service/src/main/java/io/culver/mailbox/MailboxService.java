@@ -200,7 +200,7 @@ public final class MailboxService implements AutoCloseable {
                 environment
                         .withQuotas(it -> config.standardQuota().with(quotas.of(it)))
                         .droppingKeywordsIf(() -> node.peers().before(Release.V0_6).isEmpty())
-                        .with(hooks::beforeCommit),
+                        .with(hooks.asReceiver()),
                 config.accountHeap());
     }
 

@@ -13,12 +13,26 @@ import java.util.List;
 final class FilterEvents {
     private FilterEvents() {}
 
+    private static boolean isOfScripts(LogReceiver.Decided step) {
+        return step.change() instanceof Change.MetadataChanged it
+                && it.mailbox().isEmpty()
+                && it.values().keySet().stream().anyMatch(UserScripts::areStoredIn);
+    }
+
+    /**
+     * Any change of scripts that send counts, as it can give them other mail or another address.
+     */
+    static boolean sendIn(LogReceiver.Decided step) {
+        if (!isOfScripts(step)) {
+            return false;
+        }
+        ScriptReach after = reach(step.after());
+        return (!after.targets().isEmpty() || after.runs("vacation"))
+                && !after.scriptsChangedSince(reach(step.before())).isEmpty();
+    }
+
     static List<AccessEvent> in(LogReceiver.Decided step) {
-        boolean isOfScripts =
-                step.change() instanceof Change.MetadataChanged it
-                        && it.mailbox().isEmpty()
-                        && it.values().keySet().stream().anyMatch(UserScripts::areStoredIn);
-        if (!isOfScripts) {
+        if (!isOfScripts(step)) {
             return List.of();
         }
         ScriptReach before = reach(step.before());

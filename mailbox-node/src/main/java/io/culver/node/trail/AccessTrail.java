@@ -114,6 +114,7 @@ public final class AccessTrail {
     private final BooleanSupplier isPrimary;
     private final List<Function<LogReceiver.Decided, List<AccessEvent>>> finders =
             new CopyOnWriteArrayList<>();
+    private final List<Predicate<LogReceiver.Decided>> senders = new CopyOnWriteArrayList<>();
     private volatile Predicate<AccountId> isArriving = _ -> false;
 
     AccessTrail(TrailRows rows, TrailAuthors authors, BooleanSupplier isPrimary) {
@@ -125,6 +126,22 @@ public final class AccessTrail {
     /** Adds what finds the events in a committed change of rights or annotations. */
     public void watch(Function<LogReceiver.Decided, List<AccessEvent>> finder) {
         finders.add(finder);
+    }
+
+    /**
+     * The same for a setting that can send mail elsewhere. A password that may not send cannot make
+     * it do so.
+     */
+    public void watch(
+            Function<LogReceiver.Decided, List<AccessEvent>> finder,
+            Predicate<LogReceiver.Decided> sends) {
+        watch(finder);
+        senders.add(sends);
+    }
+
+    boolean sendsMail(LogReceiver.Decided step) {
+        return step.change() instanceof Change.MetadataChanged
+                && senders.stream().anyMatch(it -> it.test(step));
     }
 
     /** Sets which accounts an unpack or a move is writing. They bring their history along. */

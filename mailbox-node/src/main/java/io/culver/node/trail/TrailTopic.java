@@ -9,6 +9,9 @@ import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Origin;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
 import io.culver.node.trail.AccessTrail.Kind;
@@ -43,6 +46,8 @@ public record TrailTopic(AccessTrail trail, TrailRows rows, BooleanSupplier isPr
                         isPrimary);
         var topic = new TrailTopic(trail, rows, isPrimary);
         trail.watch(ShareEvents::in);
+        trail.watch(IdentityTargets::eventsIn, IdentityTargets::areAddedIn);
+        core.hooks().onDecision((account, step) -> topic.requireSender(accounts, account, step));
         core.hooks().onCommit(topic::afterCommit);
         accounts.onCredentialChange((account, change, name) ->
                 trail.record(account, AccessEvent.of(kindOf(change), name)));
@@ -52,6 +57,20 @@ public record TrailTopic(AccessTrail trail, TrailRows rows, BooleanSupplier isPr
         accounts.authenticator().onActing(topic::opened);
 
         return topic;
+    }
+
+    private void requireSender(
+            AccountService accounts, AccountId account, LogReceiver.Decided step) {
+        if (step.origin() instanceof Origin.Login login
+                && trail.sendsMail(step)
+                && accounts.appPasswords().list(account).stream()
+                        .anyMatch(it ->
+                                it.id().equals(login.credential())
+                                        && !it.terms().access().sendsMail())) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "This password may not send mail, so it cannot set a forward, a reply or a copy");
+        }
     }
 
     private LogReceiver.Ended afterCommit(AccountId account, List<LogReceiver.Decided> entries) {

@@ -224,16 +224,18 @@ final class DecidedGroup {
         }
         ModSeq seq = state.seq().next();
         AccountState before = state;
-        state = state.apply(entry, seq);
-        steps.add(
+        var step =
                 new LogReceiver.Decided(
                         before,
                         change,
                         pending.origin(),
-                        state,
+                        state.apply(entry, seq),
                         entry,
                         pending.consoleUser(),
-                        pending.login()));
+                        pending.login());
+        environment.receiver().check(account, step);
+        state = step.after();
+        steps.add(step);
         history =
                 history.plus(
                         new RecentChanges.Committed(

@@ -53,4 +53,7 @@ public interface LogReceiver {
      * wait for that.
      */
     default void resume(AccountId account, int number) {}
+
+    /** Can refuse one request, by throwing. The others of its commit go on. */
+    default void check(AccountId account, Decided entry) {}
 }
