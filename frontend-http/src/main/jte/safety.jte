@@ -35,6 +35,7 @@
 @param ListRules.Listed filters = null
 !{var sentences = new Sentences(t);}
 @template.part.page(v, title = "safety.title", lead = t.say("safety.lead"), content = @`
+    @if(!v.form().entered("locked").isEmpty())<p class="alert alert-warning">${t.text("lock-out.smtp")}</p>@endif
     @if(v.form().entered("locked").equals("partly"))<p class="alert alert-danger">${t.text("lock-out.partly")}</p>@endif
     @if(demands != null)@template.part.provider(v, demands)@endif
     @template.part.alarms(v, logins.alarms())

@@ -50,7 +50,8 @@ public record ListShares(
             List<Share> given,
             List<Received> received,
             List<LoginName> senders,
-            Optional<String> next) {}
+            Optional<String> next,
+            List<KeyedRight> keyed) {}
 
     /** A mailbox of another account, with the rights that all entries together give. */
     public record Received(LoginName owner, MailboxName mailbox, RightLetters rights) {}
@@ -89,7 +90,10 @@ public record ListShares(
                 only(Share.class, entries),
                 only(Received.class, entries),
                 after.isEmpty() ? on.topic().delegates().given(own.account()) : List.of(),
-                page.size() > size ? Optional.of(keys.getLast()) : Optional.empty());
+                page.size() > size ? Optional.of(keys.getLast()) : Optional.empty(),
+                after.isEmpty()
+                        ? KeyedRight.allOf(account, on).keySet().stream().limit(Paged.MOST).toList()
+                        : List.of());
     }
 
     /** Reads one owner after the other, and only those that the page needs. */
@@ -137,6 +141,7 @@ public record ListShares(
 
     @Override
     public void print(Listed listed, Output out) {
+        listed.keyed().forEach(it -> out.line("%s", it.line()));
         listed.senders().forEach(it -> out.line("%s may send as %s", it, account));
         listed.given()
                 .forEach(it -> out.line("%s: %s for %s", it.mailbox(), it.rights(), it.with()));

@@ -34,6 +34,7 @@ public record MailboxTopic(
                             ListMailboxes.class,
                             ListShares.class,
                             RenameMailbox.class,
+                            RevokeRight.class,
                             SetMailboxSeen.class,
                             SetMailboxUse.class,
                             ShareMailbox.class,

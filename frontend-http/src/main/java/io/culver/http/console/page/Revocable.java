@@ -5,6 +5,7 @@ import io.culver.http.console.frame.Link;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.console.text.Words;
 import io.culver.model.LoginName;
+import io.culver.node.access.Access;
 import io.culver.node.account.ShowAccount;
 import io.culver.node.account.Switch;
 import io.culver.node.api.Operation;
@@ -13,7 +14,9 @@ import io.culver.node.login.ListAppPasswords;
 import io.culver.node.login.RevokeAppPassword;
 import io.culver.node.mailbox.ChangeSender;
 import io.culver.node.mailbox.Grantee;
+import io.culver.node.mailbox.KeyedRight;
 import io.culver.node.mailbox.ListShares;
+import io.culver.node.mailbox.RevokeRight;
 import io.culver.node.mailbox.RightLetters;
 import io.culver.node.mailbox.Share;
 import io.culver.node.mailbox.ShareMailbox;
@@ -60,7 +63,10 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
                 visit.run(new ListShares(account, Optional.empty(), Optional.of(Paged.MOST)));
         listed.senders().forEach(it -> all.add(sender(visit, it)));
         List<Share> shares = listed.given();
-        shares.stream().filter(it -> !it.negative()).forEach(it -> all.add(share(visit, it)));
+        listed.keyed().forEach(it -> all.add(keyed(visit, it)));
+        shares.stream()
+                .filter(it -> !it.negative() && !hasKey(it, listed))
+                .forEach(it -> all.add(share(visit, it)));
         Optional<Content> consent =
                 visit.run(new ShowConsent(account))
                         .until()
@@ -164,6 +170,27 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
                         new RightLetters(""),
                         Optional.empty()),
                 visit.may(ShareMailbox.class));
+    }
+
+    private static boolean hasKey(Share share, ListShares.Listed listed) {
+        return (share.anyone() || share.with().value().endsWith(Access.HIDDEN.value()))
+                && listed.keyed().stream()
+                        .anyMatch(it -> it.mailbox().equals(Optional.of(share.mailbox())));
+    }
+
+    private static Revocable keyed(Visit visit, KeyedRight right) {
+        Words words = visit.words();
+        Content text =
+                right.field()
+                        .map(it -> words.say("lock-out.identity", it))
+                        .or(() ->
+                                right.mailbox().map(it -> words.say("lock-out.outside-share", it)))
+                        .orElse(words.say("lock-out.outside-sender"));
+        return new Revocable(
+                "key " + right.key(),
+                text,
+                new RevokeRight(visit.account(), right.key()),
+                visit.may(RevokeRight.class));
     }
 
     private static Revocable sender(Visit visit, LoginName user) {

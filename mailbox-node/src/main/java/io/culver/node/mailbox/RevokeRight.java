@@ -1,0 +1,49 @@
+package io.culver.node.mailbox;
+
+import io.culver.model.LoginName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import java.util.Map;
+
+/** Can be repeated. */
+@Description(
+        name = "mailbox revoke",
+        right = Right.ACCOUNTS,
+        users = true,
+        byLink = true,
+        text = {
+            "Revokes what 'mailbox shares' lists with a key.",
+            "These are the rights of people beyond your domains, and the Bcc or Reply-To of an identity."
+        })
+public record RevokeRight(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "KEY", text = "From 'mailbox shares'.") String key)
+        implements Operation<MailboxTopic, RevokeRight.Revoked> {
+    /**
+     * @param found false if nothing has this key
+     */
+    public record Revoked(boolean found) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("set-acl").withAccount(account);
+    }
+
+    @Override
+    public Revoked run(Call<MailboxTopic> on) {
+        Map<KeyedRight, Runnable> named = KeyedRight.allOf(account, on);
+        named.keySet().removeIf(it -> !it.key().equals(key));
+        named.values().forEach(Runnable::run);
+        return new Revoked(!named.isEmpty());
+    }
+
+    @Override
+    public void print(Revoked result, Output out) {
+        out.line(result.found() ? "%s is revoked" : "nothing has the key %s", key);
+    }
+}
