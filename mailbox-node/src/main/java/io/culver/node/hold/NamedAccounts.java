@@ -46,6 +46,9 @@ record NamedAccounts(
         }
         List<Deletion> deleted = new ArrayList<>(directory.findDeletions(wanted));
         deleted.removeIf(it -> !isKnown(matter, it));
+        deleted.removeIf(it ->
+                matter.domain().isPresent()
+                        && accounts.deletion().former().contains(it.entry().account()));
         String unknown =
                 "no account" + matter.domain().map(it -> " of " + it).orElse("") + " has the name";
         Function<LoginName, List<Candidate>> known =
