@@ -1,6 +1,7 @@
 package io.culver.node.objects;
 
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
@@ -20,6 +21,7 @@ import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -27,6 +29,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -255,7 +258,26 @@ public final class ObjectCommands {
                 keepsRows(),
                 sample.total(),
                 locationCounts,
-                environment.watch().warnings());
+                warnings(sample));
+    }
+
+    private List<String> warnings(AccountSample sample) {
+        List<String> all = new ArrayList<>(environment.watch().warnings());
+        if (sample.accounts().stream().anyMatch(environment.keys()::needsOlderKey)) {
+            all.add(
+                    "old mail needs an older key of culver.objects.keys; 'culver objects status --keys' counts its accounts");
+        }
+        return all;
+    }
+
+    /** Reads all accounts, also the deleted and held ones: a sample could miss the last. */
+    public long countUnderOlderKeys() {
+        var count = new AtomicLong();
+        Consumer<DirectoryEntry> check =
+                it -> count.addAndGet(environment.keys().needsOlderKey(it.account()) ? 1 : 0);
+        directory.forEach(check);
+        directory.forEachDeletion(it -> check.accept(it.entry()));
+        return count.get();
     }
 
     /** The names of the buckets. */

@@ -28,9 +28,18 @@ import java.util.stream.Stream;
         })
 public record ShowObjects(
         @Argument(label = "NAME", text = "Login names of accounts (default: all).")
-                List<LoginName> accounts)
+                List<LoginName> accounts,
+        @Argument(
+                        option = "--keys",
+                        text =
+                                "Counts all accounts whose mail needs an older key. The exit code is 1 if there are any.")
+                boolean keys)
         implements Operation<ObjectsTopic, ShowObjects.Shown> {
     private static final double MEBIBYTE = 1 << 20;
+
+    public ShowObjects(List<LoginName> accounts) {
+        this(accounts, false);
+    }
 
     /**
      * The state of the buckets, and where the mail is.
@@ -56,7 +65,8 @@ public record ShowObjects(
             long octets,
             long lost,
             List<String> warnings,
-            Optional<Long> slim) {}
+            Optional<Long> slim,
+            Optional<Long> underOlderKeys) {}
 
     /** The messages in one place, and their size before compression. */
     public record Mail(LocationCounts.Place place, long messages, long octets) {}
@@ -95,7 +105,8 @@ public record ShowObjects(
                 all.applyAsLong(locationCounts.octets()),
                 locationCounts.doubted(),
                 state.warnings(),
-                Optional.of(all.applyAsLong(locationCounts.slim())).filter(it -> it > 0));
+                Optional.of(all.applyAsLong(locationCounts.slim())).filter(it -> it > 0),
+                keys ? Optional.of(on.topic().commands().countUnderOlderKeys()) : Optional.empty());
     }
 
     @Override
@@ -127,6 +138,10 @@ public record ShowObjects(
                 "parcels: %d objects, %.1f MiB",
                 result.objects(), (double) result.octets() / MEBIBYTE);
         result.warnings().forEach(it -> out.line("warning: %s", it));
+        result.underOlderKeys().ifPresent(it -> out.line("accounts under older keys: %d", it));
+        if (result.underOlderKeys().orElse(0L) > 0) {
+            out.failure("keep the older keys; 'culver objects move' seals these accounts anew");
+        }
         result.trouble().ifPresent(out::failure);
         if (result.lost() > 0) {
             out.failure(

@@ -60,6 +60,13 @@ public final class AccountKeys {
                                                         open(account, it), place(account))));
     }
 
+    /** Whether the account's mail needs a key that is not the operator's first. */
+    public boolean needsOlderKey(AccountId account) {
+        return records.key(account)
+                .filter(it -> it.shared()[0] != PLAIN && !operator.isCurrent(it, place(account)))
+                .isPresent();
+    }
+
     private Octets create(AccountId account) {
         byte[] octets = new byte[1 + SealingKey.OCTETS];
         random.nextBytes(octets);
