@@ -279,6 +279,11 @@ public final class Accounts {
 
     /** As {@link #setPassword(LoginName, Secret)}, also by the hash of another system. */
     public void setPassword(LoginName login, Credential given) {
+        if (mail.isMoved(names.entry(login).account())) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "The account has moved to another installation: change its password there");
+        }
         Credential credential = HashSchemes.unwrap(given);
         PasswordHash hash = hash(credential, Urgency.SINGLE);
         announce(names.change(login, entry -> entry.with(hash)), AccessChange.PASSWORD);

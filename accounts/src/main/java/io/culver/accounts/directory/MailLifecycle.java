@@ -78,4 +78,9 @@ public interface MailLifecycle {
             users.forEach(user -> records.put(user, owner));
         }
     }
+
+    /** Whether the account has been, or is being, moved to another installation. */
+    default boolean isMoved(AccountId account) {
+        return false;
+    }
 }

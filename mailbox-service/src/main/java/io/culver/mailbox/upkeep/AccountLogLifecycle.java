@@ -6,6 +6,7 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.Parallel;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -172,5 +173,10 @@ public final class AccountLogLifecycle implements MailLifecycle {
     @Override
     public boolean isWithinRetention(AccountId account, Instant deleted) {
         return owners.retention().isWithin(account, deleted);
+    }
+
+    @Override
+    public boolean isMoved(AccountId account) {
+        return log.head(account).filter(it -> it.status() == Head.Status.MOVING).isPresent();
     }
 }
