@@ -1,9 +1,11 @@
 package io.culver.node.past;
 
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.PastVisitor;
 import io.culver.model.AccountId;
+import io.culver.model.AclEntry;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
@@ -11,13 +13,16 @@ import io.culver.model.QuotaResource;
 import io.culver.node.api.Call;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
+import io.culver.node.api.Paged;
 import io.culver.node.api.TextForms;
 import io.culver.node.past.history.Recovered;
 import io.culver.node.past.history.RecoveryRun;
 import io.culver.node.past.timeline.RowRange;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -42,7 +47,15 @@ public record Recovery(
         List<Shortage> shortages,
         List<ListedMessage> examples,
         Optional<RowId> undo,
-        List<TimelineRow.Copies> copies) {
+        List<TimelineRow.Copies> copies,
+        List<NewReader> newReaders) {
+    /**
+     * Somebody who can read the mail that returns, and maybe could not before.
+     *
+     * @param reader a user, $ and a group, or anyone; absent in another user's account
+     */
+    public record NewReader(MailboxName mailbox, Optional<LoginName> reader) {}
+
     /**
      * The changes of one mailbox.
      *
@@ -150,6 +163,7 @@ public record Recovery(
                 List.of(),
                 List.of(),
                 Optional.empty(),
+                List.of(),
                 List.of());
     }
 
@@ -173,7 +187,29 @@ public record Recovery(
                         .toList(),
                 ListedMessage.of(it.examples(), account, operation, on),
                 hasChanged ? resultOf(it, account, before, on.topic().owners()) : Optional.empty(),
-                List.of());
+                List.of(),
+                newReaders(
+                        it,
+                        owner.currentOutline(),
+                        on.accounts().find(operation.account()).equals(account)));
+    }
+
+    private static List<NewReader> newReaders(
+            Recovered work, AccountState now, boolean showsNames) {
+        Set<NewReader> all = new LinkedHashSet<>();
+        for (Recovered.Mailbox it : work.mailboxes()) {
+            // A mailbox that is renamed back keeps its readers.
+            if (it.restored() > 0 || (it.moved() > 0 && it.renamedFrom().isEmpty())) {
+                for (AclEntry entry : work.readers().missingIn(now, it.name())) {
+                    all.add(
+                            new NewReader(
+                                    it.name(),
+                                    Optional.of(new LoginName(entry.name()))
+                                            .filter(_ -> showsNames)));
+                }
+            }
+        }
+        return all.stream().limit(Paged.MOST).toList();
     }
 
     /** Begins with the first entry of this work, as another undo may have come between. */
@@ -197,7 +233,8 @@ public record Recovery(
                 shortages,
                 examples,
                 undo,
-                List.copyOf(staying));
+                List.copyOf(staying),
+                newReaders);
     }
 
     /** Prints a line for each mailbox, and what else matters. */
@@ -215,6 +252,13 @@ public record Recovery(
 
     /** Says that nothing was changed, and fails if the quota has no room. */
     void printPreview(Output out) {
+        for (NewReader it : newReaders) {
+            out.note(
+                    "%s can read what returns to %s, and maybe could not before"
+                            .formatted(
+                                    it.reader().map(LoginName::value).orElse("somebody"),
+                                    it.mailbox()));
+        }
         if (preview) {
             out.line("this is a preview: nothing was changed");
         }

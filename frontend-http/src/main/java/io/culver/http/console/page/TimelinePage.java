@@ -117,9 +117,20 @@ final class TimelinePage {
         UndoRow undo = operation(visit, false);
         // An id does not show that its undo moves mail to Trash, so that row's form says it.
         boolean removes = undo.row().mayRemove() || visit.form().has("removes");
-        return removes && !visit.form().has("confirmed")
+        return !visit.form().has("confirmed") && (removes || hasNewReaders(visit))
                 ? ask(visit)
                 : TasksPage.start(visit, undo);
+    }
+
+    private static boolean hasNewReaders(Visit visit) {
+        try {
+            return !visit.run(operation(visit, true)).newReaders().isEmpty();
+        } catch (MailException refusal) {
+            if (refusal.isTemporary()) {
+                throw refusal;
+            }
+            return false; // the undo is refused alike, and its page explains that
+        }
     }
 
     /** Shows what an undo would do. */

@@ -22,13 +22,18 @@ public record Recovered(
         long kept,
         List<Shortage> shortages,
         List<NewMessage> examples,
-        Origin by) {
+        Origin by,
+        FormerReaders readers) {
     Recovered(
             List<Mailbox> mailboxes,
             long kept,
             List<Shortage> shortages,
             List<NewMessage> examples) {
-        this(mailboxes, kept, shortages, examples, CallOrigin.current());
+        this(mailboxes, kept, shortages, examples, CallOrigin.current(), new FormerReaders());
+    }
+
+    Recovered with(FormerReaders known) {
+        return new Recovered(mailboxes, kept, shortages, examples, by, known);
     }
 
     /** What was done. */

@@ -45,7 +45,7 @@ final class RecoveryCommits {
         planned.removeIf(it -> !it.isChanged());
         List<Recovered.Shortage> shortages = room.check(owner.quota().limits(), run);
         if (run.isPreview()) {
-            return new Recovered(planned, plan.kept(), shortages, examples());
+            return new Recovered(planned, plan.kept(), shortages, examples()).with(plan.readers());
         }
         restorer.expect(
                 planned.stream()
@@ -57,7 +57,8 @@ final class RecoveryCommits {
         // Last, as what came back may be the other copy.
         List<Recovered.Mailbox> done = filled.stream().map(this::removeCopies).toList();
         return new Recovered(
-                done.stream().filter(Recovered.Mailbox::isChanged).toList(), plan.kept());
+                        done.stream().filter(Recovered.Mailbox::isChanged).toList(), plan.kept())
+                .with(plan.readers());
     }
 
     private Recovered.Mailbox count(MailboxName name, RecoveryPlan.Target target, QuotaRoom room) {

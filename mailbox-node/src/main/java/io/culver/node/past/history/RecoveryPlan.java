@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * renamed first; all other calls use the names that they have afterwards.
  */
 public final class RecoveryPlan {
+    private final FormerReaders readers = new FormerReaders();
     private final AccountState now;
     private final Map<MailboxName, MailboxState> byName = new HashMap<>();
     private final Map<MailboxId, MailboxName> names = new HashMap<>();
@@ -187,5 +188,9 @@ public final class RecoveryPlan {
 
     long kept() {
         return kept;
+    }
+
+    public FormerReaders readers() {
+        return readers;
     }
 }

@@ -128,6 +128,7 @@ final class BurstUndo {
     private void restore(Burst burst, EmailSet emails) {
         if (!emails.isEmpty()) {
             MailboxName home = home(burst);
+            plan.readers().add(home, burst.mailbox().acl());
             addedTo(home).addAll(emails);
             plan.restore(home, () -> present.messages(burst, emails));
         }
@@ -183,6 +184,7 @@ final class BurstUndo {
                 here,
                 message -> {
                     MailboxName home = home(burst);
+                    plan.readers().add(home, burst.mailbox().acl());
                     plan.put(source.id(), message, RecoveryPlan.undeleted(message.flags()), home);
                     addedTo(home).add(message.email());
                     left.remove(message.email());
