@@ -12,6 +12,7 @@
 !{var removed = TasksPage.removed(plan);}
 @template.part.page(v, title = "confirm.title", content = @`
     @template.part.shortages(v, plan.shortages())
+    @template.part.readers(v, plan)
     <form class="card" method="post" action="${v.action("/timeline/undo", "row", undo.row(), "q", undo.text())}">
         <div class="card-header">
             <h2>${plan.mailboxes().isEmpty() ? t.say("timeline.settled")

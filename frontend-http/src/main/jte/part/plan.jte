@@ -11,10 +11,7 @@
 !{var t = v.words();}
 <%-- A preview, with the button that carries it out. --%>
 @template.part.shortages(v, plan.shortages())
-@for(var it : plan.newReaders())
-    <p class="alert alert-warning">${it.reader().isPresent() ? t.say("recovery.new-reader", it.reader().get(), it.mailbox())
-        : t.say("recovery.new-readers", it.mailbox())}</p>
-@endfor
+@template.part.readers(v, plan)
 <section class="card">
     <div class="card-header">
         <h2>${plan.mailboxes().isEmpty() ? t.say("recovery.nothing")
