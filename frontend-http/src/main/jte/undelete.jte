@@ -31,6 +31,9 @@
                                 @endif
                             </div>
                         </div>
+                        @if(mayRestore)
+                            @template.part.button(v, Link.to("/accounts/erase", "name", it.account(), "id", it.id()), "accounts.erase", it.account().value())
+                        @endif
                         @if(mayRestore && isLast && !it.nameTaken())
                             @template.part.button(v, Link.to("/accounts/undelete", "name", it.account()), "past.restore", it.account().value(), "outline-primary")
                         @endif

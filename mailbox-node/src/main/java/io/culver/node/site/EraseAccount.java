@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 @Description(
         name = "site erase",
-        right = Right.SYSTEM,
+        right = Right.ACCOUNTS,
         needs = Release.V0_4,
         takesLong = true,
         atStandby = true,
@@ -47,7 +47,11 @@ public record EraseAccount(
     @Override
     public Operation.Done run(Call<SiteTopic> on) {
         var erasure =
-                new SiteErasure(on.topic().node(), on.caller().rights().contains(Right.HOLDS));
+                new SiteErasure(
+                        on.topic().node(),
+                        on.caller().rights().contains(Right.HOLDS),
+                        on.caller().rights().contains(Right.SYSTEM),
+                        on::hides);
         Audit.logErasure(on.caller(), account, SiteTopic.calling(() -> erasure.erase(account, id)));
         return new Operation.Done();
     }

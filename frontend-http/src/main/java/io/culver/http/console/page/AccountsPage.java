@@ -12,6 +12,7 @@ import io.culver.node.account.AddAccounts;
 import io.culver.node.account.UndeleteAccount;
 import io.culver.node.api.StoredFile;
 import io.culver.node.listing.ListDeletedAccounts;
+import io.culver.node.site.EraseAccount;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,10 @@ public final class AccountsPage {
                     Route.get("/accounts/undelete", AccountsPage::deleted)
                             .orElse(visit -> visit.show("undelete", Map.of())),
                     Route.post("/accounts/undelete", AccountsPage::undelete, AccountsPage::deleted),
+                    Route.post(
+                            "/accounts/erase",
+                            Confirmation.before("erase", "name", AccountsPage::erase),
+                            AccountsPage::deleted),
                     Route.get("/accounts/add", AccountsPage::form),
                     Route.post("/accounts/add", AccountsPage::add, AccountsPage::form),
                     Route.post("/accounts/preview", AccountsPage::preview, AccountsPage::form),
@@ -48,6 +53,15 @@ public final class AccountsPage {
         // Each call scans all deletions, so the first that finds any is enough.
         var deleted = Listing.of(visit.form().text("after"), 1, source);
         return visit.show("undelete", Map.of("deleted", deleted));
+    }
+
+    private static Response erase(Visit visit) {
+        var _ =
+                visit.run(
+                        new EraseAccount(
+                                visit.form().requiredTyped("name", LoginName::new),
+                                visit.form().text("id")));
+        return visit.done("/accounts/undelete", "erased");
     }
 
     private static Response undelete(Visit visit) {

@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -29,10 +30,16 @@ import java.util.stream.Collectors;
  * @param knowsOfHolds whether the caller may learn of legal holds. For others, an account under
  *     hold is hidden, and erased after the hold
  */
-public record SiteErasure(StandbyNode node, boolean knowsOfHolds) {
+public record SiteErasure(
+        StandbyNode node, boolean knowsOfHolds, boolean ownsSystem, Predicate<AccountId> isHidden) {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int NAMED = 20;
     private static final String FIRST = "first run 'culver account delete --now' at the primary";
+
+    /** For a caller who has the whole installation. */
+    public SiteErasure(StandbyNode node, boolean knowsOfHolds) {
+        this(node, knowsOfHolds, true, _ -> false);
+    }
 
     private AccountDirectory directory() {
         return node.here().plainAccounts().directory();
@@ -52,6 +59,10 @@ public record SiteErasure(StandbyNode node, boolean knowsOfHolds) {
                                 "only a primary and a standby that follows know whose name this is",
                                 SiteRole.PRIMARY,
                                 SiteRole.STANDBY);
+        if (!site.serves() && !ownsSystem) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED, "at a standby, this needs the right system");
+        }
         if (!site.serves()) {
             awaitPass(login);
         }
@@ -106,7 +117,8 @@ public record SiteErasure(StandbyNode node, boolean knowsOfHolds) {
         found.removeIf(it ->
                 !login.spellings().contains(it.entry().login())
                         || node.here().entry(it.entry().account()).isPresent());
-        found.removeIf(it -> deletions().findLive(it).isPresent());
+        found.removeIf(
+                it -> isHidden.test(it.entry().account()) || deletions().findLive(it).isPresent());
         found.removeIf(it -> !knowsOfHolds && it.isErased() && isUnderHold(it));
         if (found.isEmpty()) {
             throw new MailException(
