@@ -285,6 +285,32 @@ tests:
             exp_annotations:
               summary: Push services refuse many pushes
               runbook: docs/reference/jmap.md#refused-pushes
+  - name: CulverSingleReplica waits for 10m
+    interval: 1m
+    input_series:
+      - {series: 'culver_cassandra_single_replica{job="culver"}', values: '1x20'}
+    alert_rule_test:
+      - {alertname: CulverSingleReplica, eval_time: 5m, exp_alerts: []}
+      - alertname: CulverSingleReplica
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver}
+            exp_annotations:
+              summary: "Cassandra keeps one replica on a ring of several nodes: one lost disk loses mail"
+              runbook: docs/operating/cassandra.md#more-replicas
+  - name: CulverLongSuspension waits for 3d
+    interval: 1m
+    input_series:
+      - {series: 'culver_suspended_domains{job="culver"}', values: '1x4330'}
+    alert_rule_test:
+      - {alertname: CulverLongSuspension, eval_time: 4315m, exp_alerts: []}
+      - alertname: CulverLongSuspension
+        eval_time: 4325m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver}
+            exp_annotations:
+              summary: "A domain has been suspended for three days: Postfix returns its mail after five"
+              runbook: docs/operating/domains.md#suspending-a-domain
   - name: CulverTablesUntuned waits for 1h
     interval: 1m
     input_series:

@@ -382,6 +382,22 @@ groups:
         annotations:
           summary: "Copies of search indexes were unusable"
           runbook: docs/operating/repair.md#discarded-index-copies
+      - alert: CulverSingleReplica
+        expr: >-
+          max by (job, namespace) (culver_cassandra_single_replica) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Cassandra keeps one replica on a ring of several nodes: one lost disk loses mail"
+          runbook: docs/operating/cassandra.md#more-replicas
+      - alert: CulverLongSuspension
+        expr: >-
+          max by (job, namespace) (culver_suspended_domains) > 0
+        for: 3d
+        labels: {severity: warning}
+        annotations:
+          summary: "A domain has been suspended for three days: Postfix returns its mail after five"
+          runbook: docs/operating/domains.md#suspending-a-domain
       - alert: CulverTablesUntuned
         expr: >-
           max by (job, namespace) (culver_cassandra_untuned_tables) > 0

@@ -113,4 +113,10 @@ public final class SuspendedDomains {
             endSessions.accept(new SessionFilter.OfDomains(added, hasDefault));
         }
     }
+
+    /** As last read. */
+    public int count() {
+        Known last = known;
+        return last == null ? 0 : last.domains.size();
+    }
 }

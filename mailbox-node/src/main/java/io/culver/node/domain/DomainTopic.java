@@ -21,6 +21,7 @@ import io.culver.node.api.Topic;
 import io.culver.node.event.EventTopic;
 import io.culver.node.mailbox.MailboxTopic;
 import io.culver.node.record.DeclaredRows;
+import io.micrometer.core.instrument.Gauge;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,8 @@ public record DomainTopic(
             DeclaredRows rows) {
         Registry registry = core.accounts().store().registry();
 
+        Gauge.builder("culver_suspended_domains", core.accounts().caches().suspended()::count)
+                .register(core.node().meters());
         return new DomainTopic(
                 core.accounts().domains(),
                 core.accounts().caches().suspended(),

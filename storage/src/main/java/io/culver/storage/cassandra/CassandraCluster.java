@@ -74,6 +74,7 @@ public final class CassandraCluster {
             joinsSmallMessages = config.joinsSmallMessages() || schema.joinsSmallMessages();
             checks.checkTables();
             checks.checkHome();
+            checks.watchReplicas(meters);
         } catch (DriverException e) {
             throw new StartFailure(config, e).whileOpening();
         }

@@ -10,6 +10,8 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.servererrors.QueryExecutionException;
 import io.culver.storage.UnreachableStoreException;
 import io.culver.storage.UnusableStoreException;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -254,5 +256,31 @@ final class StartupChecks {
                 .addKeyValue("node", node.getEndPoint())
                 .log(
                         "Cassandra node does not answer; its version and settings are checked when it comes up");
+    }
+
+    /**
+     * Whether a ring of several nodes keeps each row once. By the driver's metadata, so it sends
+     * nothing.
+     */
+    private boolean hasSingleReplica(int replicas) {
+        return replicas < 2
+                && session.getMetadata().getNodes().values().stream().filter(this::isLocal).count()
+                        > 1;
+    }
+
+    /**
+     * Such a keyspace still starts, as it has its mail. The alert lasts until a start finds more
+     * replicas.
+     */
+    void watchReplicas(MeterRegistry meters) {
+        int replicas = replicas(config.keyspace());
+        if (hasSingleReplica(replicas)) {
+            log.atWarn()
+                    .addKeyValue("keyspace", config.keyspace())
+                    .log(
+                            "Cassandra keeps one replica on a ring of several nodes; one lost disk loses mail");
+        }
+        Gauge.builder("culver_cassandra_single_replica", () -> hasSingleReplica(replicas) ? 1 : 0)
+                .register(meters);
     }
 }
