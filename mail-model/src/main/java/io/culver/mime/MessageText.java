@@ -64,6 +64,8 @@ public final class MessageText {
             }
             switch (part) {
                 case BodyPart.Leaf leaf -> text(leaf);
+                case BodyPart.Multipart broken when hasNoParts(broken) ->
+                        sink.text(Charsets.reader(in.span(broken.body()), ""));
                 case BodyPart.Multipart multipart ->
                         multipart.parts().reversed().forEach(next::push);
                 case BodyPart.Embedded embedded -> {
@@ -104,5 +106,16 @@ public final class MessageText {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Whether none of a multipart's boundaries was found, as in many bounces. Programs show its
+     * body as text.
+     */
+    public static boolean hasNoParts(BodyPart part) {
+        return part instanceof BodyPart.Multipart it
+                && it.parts().size() == 1
+                && it.parts().getFirst().header().length() + it.parts().getFirst().body().length()
+                        == 0;
     }
 }

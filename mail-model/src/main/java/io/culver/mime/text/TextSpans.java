@@ -1,5 +1,6 @@
 package io.culver.mime.text;
 
+import io.culver.mime.MessageText;
 import io.culver.mime.MimeLimits;
 import io.culver.model.BodyPart;
 import io.culver.model.Span;
@@ -47,6 +48,8 @@ public final class TextSpans {
                         addText(leaf.body());
                     }
                 }
+                case BodyPart.Multipart broken when MessageText.hasNoParts(broken) ->
+                        addText(broken.body());
                 case BodyPart.Multipart multipart ->
                         multipart.parts().reversed().forEach(next::push);
                 case BodyPart.Embedded embedded -> {

@@ -8,10 +8,12 @@ import io.culver.mime.ParsedMessage;
 import io.culver.mime.text.FoldedMail;
 import io.culver.mime.text.MailText;
 import io.culver.mime.text.TextExtractor;
+import io.culver.mime.text.TextSpans;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
 import io.culver.model.SearchCriteria;
+import io.culver.model.Span;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -79,6 +81,15 @@ class ShownTextTest {
             account.add(searched);
             assertEquals(isFound ? List.of(1L) : List.of(), account.find(wanted));
         }
+    }
+
+    @Test
+    void aMultipartWithoutItsBoundariesIsText() {
+        byte[] mail =
+                "Content-Type: multipart/report; boundary=a\r\n\r\n--b\r\n\r\nUnknown user\r\n"
+                        .getBytes(StandardCharsets.UTF_8);
+        assertTrue(FoldedMail.of(searched(mail)).contains(new SearchCriteria.Body("unknown user")));
+        assertEquals(List.of(new Span(0, mail.length)), TextSpans.of(meta(mail).structure()));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.culver.node.hold.evidence;
 
+import io.culver.mime.MessageText;
 import io.culver.mime.MimeLimits;
 import io.culver.mime.TransferEncoding;
 import io.culver.mime.text.AttachedDocuments;
@@ -39,7 +40,7 @@ enum Match {
         }
         BodyPart structure = message.meta().structure();
         if (!AttachedDocuments.of(structure).isEmpty()
-                || parts(structure).anyMatch(Match::isOpaque)) {
+                || parts(structure).anyMatch(it -> isOpaque(it) || MessageText.hasNoParts(it))) {
             return DOCUMENTS;
         }
         boolean isCut =
