@@ -20,8 +20,6 @@ public final class Attachments {
                     "pgp-signature",
                     "pkcs7-signature",
                     "x-pkcs7-signature",
-                    "pkcs7-mime",
-                    "x-pkcs7-mime",
                     "applefile",
                     "delivery-status",
                     "global-delivery-status",
@@ -84,6 +82,9 @@ public final class Attachments {
 
     private boolean isBody(BodyPart part, String parent) {
         BodyFields fields = part.fields();
+        if (lower(fields.subtype()).endsWith("pkcs7-mime")) {
+            return first.equals(Optional.of(part)); // otherwise it is a signed file
+        }
         if (!lower(fields.type()).equals("text") || hasDisposition(fields, "attachment")) {
             return false;
         }

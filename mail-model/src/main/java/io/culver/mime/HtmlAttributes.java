@@ -28,6 +28,7 @@ final class HtmlAttributes {
     private final TextUse use;
     private final Values labels = new Values();
     private final Values links = new Values();
+    private final StringBuilder comments = new StringBuilder(0);
 
     HtmlAttributes(TextUse use) {
         this.use = use;
@@ -45,12 +46,23 @@ final class HtmlAttributes {
                 : Optional.empty();
     }
 
+    /** Outlook shows some comments, so a legal hold searches them all. */
+    void addToComments(int c) {
+        if (use == TextUse.EVIDENCE && comments.length() < MimeLimits.HTML_TEXT_MAX) {
+            comments.append((char) c);
+        }
+    }
+
     /** Appends each value once, on its own line. */
     void appendTo(StringBuilder text) throws IOException {
         if (use != TextUse.PREVIEW) {
             labels.appendTo(text, UnaryOperator.identity());
         }
         links.appendTo(text, this::searched);
+        if (!comments.isEmpty()) {
+            text.append('\n')
+                    .append(HtmlText.ofAttribute(comments.toString().replaceAll("<[^<>]*+>", " ")));
+        }
     }
 
     private String searched(String link) {

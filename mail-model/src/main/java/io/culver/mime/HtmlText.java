@@ -269,9 +269,12 @@ public final class HtmlText {
         int dashes = 2; // "<!-->" is a whole comment
         int c = next();
         while (c != END && !(c == '>' && dashes >= 2)) {
-            dashes = c == '-' ? dashes + 1 : 0;
+            boolean mayEnd = c == '!' && dashes >= 2 && use != TextUse.FILTER; // "--!>"
+            dashes = c == '-' || mayEnd ? dashes + 1 : 0;
+            attributes.addToComments(c);
             c = next();
         }
+        attributes.addToComments('>');
     }
 
     /** Reads a character reference after its {@code &}. HTML standard §13.2.5.72 */

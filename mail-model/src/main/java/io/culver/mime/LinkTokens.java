@@ -61,7 +61,14 @@ public final class LinkTokens {
     /** Appends a run of characters or one separator, and returns the offset after it. */
     private static int appendRun(String link, int start, String others, StringBuilder hidden) {
         int end = endOfRun(link, start, others);
-        if (isOpaque(link, start, end)) {
+        int firstEnd = endOfRun(link, start, "");
+        if (firstEnd < end
+                && firstEnd - start > 3
+                && isWord(link, start, firstEnd)
+                && isOpaque(link, start, end)) {
+            end = firstEnd + 1; // a label, as in "invoice-8f3a…"
+            hidden.append(link, start, end);
+        } else if (isOpaque(link, start, end)) {
             appendDigest(link, start, end, hidden);
         } else if (end - start > SHORTEST && !others.isEmpty()) {
             for (int at = start; at < end; ) {

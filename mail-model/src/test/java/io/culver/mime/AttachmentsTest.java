@@ -23,6 +23,7 @@ class AttachmentsTest {
                     false | related | html | image/png~Content-Disposition: attachment~Content-ID: <a>
                     false | signed | plain | application/pkcs7-signature~Content-Disposition: attachment
                     false | encrypted | plain | application/octet-stream
+                    true | mixed | plain | application/pkcs7-mime; name=contract.pdf.p7m
                     false | report | plain | message/delivery-status
                     false | alternative | html | text/x-amp-html
                     false | mixed | html | text/plain

@@ -42,6 +42,9 @@ class ShownTextTest {
                     """
                     true | true | html | <img alt="Winter boots"> | winter boots
                     true | true | html | <td title='a &amp; b < c'> | a & b < c
+                    true | true | html | <a href="/invoice-TOKEN"> | invoice
+                    true | true | html | <!-- a --!>Boots | boots
+                    false | true | html | <!--[if mso]><p>Boots<![endif]--> | boots
                     true | true | html | <title/>Boots | boots
                     false | true | html | <a href="https://a.example/c?u=TOKEN"> | tax
                     true | true | html | <a href="https://a.example/c?u=TOKEN&amp;v=1"> | https://a.example/c?u=TOKEN&v=1
