@@ -18,6 +18,7 @@ import io.culver.model.SpecialUse;
 import io.culver.model.StoreResult;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
@@ -97,7 +98,29 @@ final class MessageDecisions {
                 request.messages().stream().filter(it -> missing.contains(key.apply(it))).toList();
         return rest.isEmpty()
                 ? new Decision.Nothing(new Answer.Done(state.seq()))
-                : append(new Request.AppendMessages(request.mailbox(), rest));
+                : append(
+                        new Request.AppendMessages(
+                                request.mailbox(), fitting(request.mailbox(), rest)));
+    }
+
+    /** Lost mail comes back without the keywords for which there is no room any more. */
+    private List<NewMessage> fitting(MailboxName name, List<NewMessage> messages) {
+        MailboxState mailbox = requireTarget(name);
+        List<Flag> flags = messages.stream().flatMap(it -> it.flags().stream()).distinct().toList();
+        if (mailbox.keywords().fit(flags)) {
+            return messages;
+        }
+        Keywords kept = mailbox.keywords().usedBy(mailbox.messages());
+        List<Flag> excess = new ArrayList<>();
+        for (Flag it : flags) {
+            if (kept.fit(List.of(it))) {
+                kept = kept.plus(Stream.of(it));
+            } else {
+                excess.add(it);
+            }
+        }
+        Flags dropped = Flags.copyOf(excess);
+        return messages.stream().map(it -> it.withFlags(it.flags().minus(dropped))).toList();
     }
 
     Decision replace(Request.ReplaceMessage request) {

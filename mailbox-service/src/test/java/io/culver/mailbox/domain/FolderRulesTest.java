@@ -95,4 +95,17 @@ class FolderRulesTest {
         story.grant(new Request.CopyMessages(story.id("a"), Story.uids(1, 2), MailboxName.INBOX));
         assertEquals(Flags.of(Flag.HAS_ATTACHMENT), story.flagsOf("INBOX", 2));
     }
+
+    @Test
+    void lostMailReturnsToAMailboxThatIsFullOfKeywords() {
+        Story story = Story.with("a");
+        story.append("a", many("k"));
+        story.grant(
+                new Request.RestoreMessages(
+                        new MailboxName("a"),
+                        List.of(story.message(1, Story.flags("old", "k1"))),
+                        story.state().seq(),
+                        Request.RestoreMessages.Scope.MAILBOX));
+        assertEquals(Story.flags("k1"), story.flagsOf("a", 2));
+    }
 }
