@@ -10,6 +10,7 @@ import io.culver.accounts.login.PasswordLogins;
 import io.culver.accounts.login.ScramLogins;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.Leavers;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.model.AccountId;
@@ -75,7 +76,9 @@ public final class DirectoryRig implements AutoCloseable {
         secondFactors = new SecondFactors(credentials, onRevocation, clock, random);
         actingUsers = new ActingUsers(credentials, onRevocation);
         scram = newNode(1);
-        var external = new ExternalLogins(sources, store.directory(), accounts);
+        var external =
+                new ExternalLogins(
+                        sources, store.directory(), accounts, new Leavers(sources, clock));
         var byPassword =
                 new PasswordLogins(
                         store.directory(),

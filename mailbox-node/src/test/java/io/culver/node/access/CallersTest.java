@@ -9,6 +9,8 @@ import io.culver.accounts.credential.CredentialRepository;
 import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.session.PresentCredentials;
+import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.Leavers;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
@@ -52,7 +54,8 @@ class CallersTest {
                             store.directory(),
                             new CredentialRepository(store.credentials()),
                             new LoginsByAccountId(
-                                    store.registry(), store.directory(), new NameForms(""), clock)),
+                                    store.registry(), store.directory(), new NameForms(""), clock),
+                            new Leavers(IdentitySources.NONE, clock)),
                     clock,
                     random);
     private final Callers callers =

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.AccountService;
 import io.culver.accounts.session.PresentCredentials;
+import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.Leavers;
 import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.memory.MemoryAccountStore;
@@ -18,6 +20,7 @@ import io.culver.model.Octets;
 import io.culver.node.site.Hook;
 import io.culver.storage.WritePermit;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -139,6 +142,7 @@ class CutMutantsTest {
                         new PresentCredentials(
                                 MemoryAccountStore.open().directory(),
                                 accounts.credentials(),
-                                accounts.names()));
+                                accounts.names(),
+                                new Leavers(IdentitySources.NONE, Clock.systemUTC())));
     }
 }

@@ -34,6 +34,8 @@ class CutOperationsTest {
                     "likewise",
                     "receiver test",
                     "only calls the receiver",
+                    "mailbox revoke",
+                    "runs 'mailbox share' or 'mailbox sender', or makes one change of a log",
                     "cluster tune",
                     "changes options of tables, and no row");
 

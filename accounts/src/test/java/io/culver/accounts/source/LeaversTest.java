@@ -1,0 +1,54 @@
+package io.culver.accounts.source;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Secret;
+import io.culver.testkit.ManualClock;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** What the directory's answers and its absence mean for a person. */
+class LeaversTest implements IdentitySources.Passwords {
+    private final ManualClock clock = new ManualClock();
+    private final Leavers leavers =
+            new Leavers(new IdentitySources(Map.of(), this, Optional.empty()), clock);
+    private final DirectoryEntry ada =
+            new DirectoryEntry(
+                    new LoginName("ada"), new AccountId(new UUID(0, 1)), PasswordHash.NONE);
+    private Optional<Boolean> answer = Optional.empty();
+
+    @Override
+    public Optional<ExternalUser> verify(LoginName user, Secret password) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean lacks(Set<LoginName> names) {
+        return answer.orElseThrow(() -> new MailException(MailError.UNAVAILABLE, "away"));
+    }
+
+    private boolean hasLeftAfter(Optional<Boolean> next) {
+        answer = next;
+        clock.advance(Leavers.KEPT);
+        return leavers.include(ada);
+    }
+
+    @Test
+    void theLastAnswerHoldsWhileTheDirectoryIsAway() {
+        assertFalse(hasLeftAfter(Optional.empty()));
+        assertTrue(hasLeftAfter(Optional.of(true)));
+        assertFalse(leavers.include(ada.with(new PasswordHash("$own"))));
+        assertTrue(hasLeftAfter(Optional.empty()));
+        assertFalse(hasLeftAfter(Optional.of(false)));
+    }
+}

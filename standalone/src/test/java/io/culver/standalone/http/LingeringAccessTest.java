@@ -1,0 +1,131 @@
+package io.culver.standalone.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Ways to an account's mail that must not outlast a lock-out, a deletion or a change of hands. */
+class LingeringAccessTest extends JmapFixture {
+    private JsonNode as(String command, Object... arguments) {
+        return api.awaited(root, api.call(root, command, arguments)).ok();
+    }
+
+    private static String addBcc(JmapUser user) {
+        String id = user.call("Identity/get", "ids: null").path("list").path(0).path("id").asText();
+        return user.update("Identity", id, "bcc: [{email: 'eve@example.net'}]");
+    }
+
+    @Test
+    void aLockOutRevokesABccAndWhatOutsidersHave() {
+        JmapUser eve = addNamed("eve@outside.example");
+        ada.imap("SETACL INBOX " + eve.name() + " lr");
+        as("mailbox sender", "account", ada.name(), "user", eve.name());
+        assertEquals("", addBcc(ada));
+        Browser.assertSays(
+                Browser.of(api, ada.name()).get("/safety/lock-out/access"), "Bcc: eve@example.net");
+        String token = api.administrator("ours", false, false, "example.org");
+        JsonNode listed = api.call(token, "mailbox shares", "account", ada.name()).ok();
+        assertFalse(listed.toString().contains("outside.example"));
+        assertEquals(3, listed.path("keyed").size());
+        listed.findValuesAsText("key")
+                .forEach(it ->
+                        api.call(token, "mailbox revoke", "account", ada.name(), "key", it).ok());
+        assertFalse(as("mailbox shares", "account", ada.name()).toString().contains("eve@"));
+    }
+
+    @Test
+    void aPasswordThatMayNotSendSetsNothingThatDoes() {
+        JmapUser crm = ada.withAppPassword(root, "noSend");
+        assertNotEquals("", addBcc(crm));
+        String script =
+                ada.create("SieveScript", "name: 'a', blobId: '%s'".formatted(ada.upload("keep;")));
+        var _ = ada.call("SieveScript/set", "onSuccessActivateScript: '%s'".formatted(script));
+        assertEquals(
+                "",
+                crm.update("SieveScript", script, "blobId: '%s'".formatted(crm.upload("stop;"))));
+        assertNotEquals(
+                "",
+                crm.update(
+                        "SieveScript",
+                        script,
+                        "blobId: '%s'".formatted(crm.upload("redirect \"eve@example.net\";"))));
+    }
+
+    @Test
+    void theNextCustomerFindsNoFormerAccount() {
+        String name = addNamed("old@sold.example").name();
+        as("account delete", "account", name);
+        as("domain remove", "domain", "sold.example");
+        String next = api.administrator("next", false, false, "sold.example");
+        assertEquals(0, api.call(next, "account deleted").ok().path("accounts").size());
+        assertEquals(404, api.call(next, "account undelete", "account", name).status());
+        assertEquals(404, api.call(next, "site erase", "account", name).status());
+        as("account undelete", "account", name);
+        as("account delete", "account", name);
+        api.call(next, "site erase", "account", name).ok();
+        assertEquals(404, api.call(root, "account undelete", "account", name).status());
+    }
+
+    @Test
+    void listsHaveOnlyRightsThatHold() {
+        assertTrue(
+                as("mailbox sender", "account", ada.name(), "user", "bob", "remove", true)
+                        .path("wasNoSender")
+                        .asBoolean());
+        as("group add", "group", "office", "user", ada.name());
+        as("account delete", "account", ada.name());
+        assertEquals(0, as("group list", "group", "office").path("users").size());
+    }
+
+    @Test
+    void anUndeletionTakesNoGroupsAddress() {
+        as("group add", "group", "sales", "user", JmapUser.add(api, root).name());
+        as("account delete", "account", ada.name());
+        as("group address add", "group", "sales", "address", ada.name());
+        assertEquals(409, api.call(root, "account undelete", "account", ada.name()).status());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "weiss@a.example, weiß@a.example",
+        "zoe@faß.example, zoe@fass.example",
+        "οδος@a.example, οδοσ@a.example"
+    })
+    void twinsOfPostfixBelongToOneAccount(String first, String twin) {
+        var _ = addNamed(first);
+        assertEquals(
+                409,
+                api.call(root, "account add", "account", twin, "hash", ServedApi.HASH).status());
+        assertEquals(
+                409,
+                api.call(root, "account alias", "account", ada.name(), "alias", twin).status());
+        as("account alias", "account", first, "alias", twin);
+    }
+
+    @Test
+    void anUndoAsksBeforeItShowsMailToNewReaders() {
+        String before = JmapUser.add(api, root).name();
+        String later = JmapUser.add(api, root).name();
+        var _ = ada.append("INBOX", "Subject: private\n\n");
+        ada.imap(
+                "SETACL INBOX " + before + " lr",
+                "SELECT INBOX",
+                "STORE 1 +FLAGS (\\Deleted)",
+                "EXPUNGE",
+                "SETACL INBOX " + later + " lr");
+        Browser browser = Browser.of(api, ada.name());
+        Browser.assertSays(
+                browser.post(Browser.form(browser.get("/timeline"), "Undo")), later + " can read");
+        assertEquals(
+                List.of(later),
+                as("account bring-back", "account", ada.name(), "preview", true)
+                        .findValuesAsText("reader"));
+    }
+}
