@@ -40,6 +40,7 @@ final class SenderLog {
         boolean isOk = outcome.kind() == Outcome.Kind.OK;
         String mechanism = mechanisms.contains(client.mechanism()) ? client.mechanism() : "other";
         meters.counter("lmtp_logins_total", "mechanism", mechanism, "result", result).increment();
+        String word = SignOnRefusal.isSuspension(outcome.reason()) ? "refused" : result;
         new AuditLine(null)
                 .with(
                         "source.ip",
@@ -53,12 +54,6 @@ final class SenderLog {
                 .with(LogFacts.ACCOUNT, outcome.account().map(AccountId::toString).orElse(""))
                 .with("mechanism", client.mechanism())
                 .with("user.name", outcome.user())
-                .log(
-                        isOk
-                                ? "Login succeeded"
-                                : "Login "
-                                        + (SignOnRefusal.isSuspension(outcome.reason())
-                                                ? "refused"
-                                                : result));
+                .log(isOk ? "Login succeeded" : "Login " + word);
     }
 }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The one place that decides what a caller may do and see. It knows no operation by name: it reads
@@ -148,7 +149,8 @@ public final class Access {
     }
 
     private static void requireRight(Description description, Caller caller) {
-        if (!caller.rights().contains(description.right())) {
+        if (!caller.rights().contains(description.right())
+                && Stream.of(description.orRights()).noneMatch(caller.rights()::contains)) {
             throw denied(
                     description.name()
                             + " needs the right "

@@ -15,6 +15,9 @@ public @interface Description {
 
     Right right();
 
+    /** Further rights of which each suffices. The operation then allows less. */
+    Right[] orRights() default {};
+
     /** Paragraphs of help. Lists of commands show the first one. */
     String[] text();
 

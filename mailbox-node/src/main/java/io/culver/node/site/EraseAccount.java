@@ -17,13 +17,15 @@ import java.util.Optional;
  */
 @Description(
         name = "site erase",
-        right = Right.ACCOUNTS,
+        right = Right.SYSTEM,
+        orRights = Right.ACCOUNTS,
         needs = Release.V0_4,
         takesLong = true,
         atStandby = true,
         text = {
             "Orders the erasure of what this site keeps of a deleted account.",
-            "A standby keeps it for its history, also after 'account delete --now' at the primary."
+            "A standby keeps it for its history, also after 'account delete --now' at the primary.",
+            "At a primary, the right accounts suffices for the accounts of your domains."
         })
 public record EraseAccount(
         @Argument(label = "NAME", text = "The name that the account had.") LoginName account,

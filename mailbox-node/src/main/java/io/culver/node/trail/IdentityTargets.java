@@ -34,11 +34,8 @@ public final class IdentityTargets {
         public Request removal(AccountState state) {
             Optional<Octets> rest =
                     Optional.ofNullable(state.annotations().values().get(identity))
-                            .map(it ->
-                                    Octets.wrap(
-                                            read(it).putNull(property)
-                                                    .toString()
-                                                    .getBytes(StandardCharsets.UTF_8)));
+                            .map(it -> read(it).putNull(property).toString())
+                            .map(it -> Octets.wrap(it.getBytes(StandardCharsets.UTF_8)));
             return new Request.SetMetadata(Optional.empty(), Map.of(identity, rest));
         }
     }
@@ -48,13 +45,10 @@ public final class IdentityTargets {
         for (var it : state.annotations().values().entrySet()) {
             if (SenderIdentity.isStoredIn(it.getKey())) {
                 JsonNode identity = read(it.getValue());
-                List.of("bcc", "replyTo")
-                        .forEach(name ->
-                                all.add(
-                                        new Target(
-                                                it.getKey(),
-                                                name,
-                                                identity.path(name).findValuesAsText("email"))));
+                for (String name : List.of("bcc", "replyTo")) {
+                    List<String> addresses = identity.path(name).findValuesAsText("email");
+                    all.add(new Target(it.getKey(), name, addresses));
+                }
             }
         }
         all.removeIf(it -> it.addresses.isEmpty());

@@ -150,7 +150,10 @@ class AccessMatrixTest {
             assertTrue(
                     answer.status() != 400 || SampleArguments.areWrong(route),
                     arguments + ": " + answer.body());
-            assertTrue(description.right() != Right.SYSTEM || answer.status() == 403);
+            assertTrue(
+                    description.right() != Right.SYSTEM
+                            || description.orRights().length > 0
+                            || answer.status() == 403);
             assertTrue(
                     description.right() == Right.CONTENT
                             || !answer.body().contains(TwoDomains.SUBJECT),

@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One request, as pages and templates see it. Pages about an account serve its user and support
@@ -266,7 +267,8 @@ public final class Visit {
     }
 
     public boolean administers(Description description) {
-        return has(description.right() == Right.TOKEN ? Right.LOOKUP : description.right())
+        Right needed = description.right() == Right.TOKEN ? Right.LOOKUP : description.right();
+        return (has(needed) || Stream.of(description.orRights()).anyMatch(this::has))
                 && (description.reads() || !caller.orElseThrow().readOnly());
     }
 
