@@ -71,11 +71,7 @@ public final class VacationExtension implements Grammar.Extension {
                             isMime,
                             key,
                             interval);
-            if (ReplyRules.allow(run, expanded(run, addresses))) {
-                run.actions().add(reply);
-            } else {
-                run.actions().withhold(reply);
-            }
+            run.actions().reply(reply, ReplyRules.allow(run, expanded(run, addresses)));
         });
     }
 

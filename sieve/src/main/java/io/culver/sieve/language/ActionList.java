@@ -5,8 +5,10 @@ import io.culver.model.MailboxName;
 import io.culver.model.SpecialUse;
 import io.culver.sieve.delivery.Action;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The actions of one run, and whether the implicit keep applies. RFC 5228 §2.10 */
@@ -14,6 +16,7 @@ public final class ActionList {
     private final Run run;
     private final List<Action> actions = new ArrayList<>();
     private final List<Action> withheld = new ArrayList<>();
+    private final Set<Integer> replyingScripts = new HashSet<>();
     private boolean keeps = true;
     private Flags flags = Flags.NONE;
 
@@ -119,10 +122,24 @@ public final class ActionList {
                 .toList();
     }
 
-    /** Adds a reply that is not sent, but excludes other actions as if it were. */
-    public void withhold(Action.Reply reply) {
+    /**
+     * Adds a reply. A script may have one. Of those of several scripts, such as the absence note
+     * and a webmail's, the first that is due is sent.
+     *
+     * @param isDue otherwise it is not sent, but excludes other actions as if it were
+     */
+    public void reply(Action.Reply reply, boolean isDue) {
+        if (replyingScripts.add(run.script())) {
+            actions.removeAll(withheld);
+            withheld.clear();
+            if (actions.stream().anyMatch(Action.Reply.class::isInstance)) {
+                return;
+            }
+        }
         add(reply);
-        withheld.add(reply);
+        if (!isDue) {
+            withheld.add(reply);
+        }
     }
 
     /** Adds an action. Fails if it cannot be combined with the others. */

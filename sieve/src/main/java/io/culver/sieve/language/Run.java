@@ -29,6 +29,11 @@ public final class Run implements AutoCloseable {
     private Position position = Position.START;
     private long steps;
 
+    /** The script that runs: 0, or the number of its inclusion. */
+    private int script;
+
+    private int inclusions;
+
     Run(Delivery delivery, Account account, Clock clock, MailHeader header) {
         this.delivery = delivery;
         this.account = account;
@@ -77,7 +82,10 @@ public final class Run implements AutoCloseable {
         Variables outer = variables;
         Position at = position;
         variables = own;
+        int including = script;
+        script = ++inclusions;
         Command.Flow flow = included.run(this);
+        script = including;
         variables = outer;
         position = at;
         return flow;
@@ -124,5 +132,9 @@ public final class Run implements AutoCloseable {
         if (parts != null) {
             parts.close();
         }
+    }
+
+    int script() {
+        return script;
     }
 }
