@@ -1,6 +1,6 @@
 package io.culver.lmtp.session;
 
-import io.culver.lmtp.protocol.MailAddress;
+import io.culver.lmtp.store.Recipient;
 import io.culver.mime.HeaderBlock;
 import io.culver.model.OpId;
 import java.nio.ByteBuffer;
@@ -45,14 +45,15 @@ final class DeliveryIds {
         return isQueued;
     }
 
-    OpId of(MailAddress recipient) {
+    /** All addresses of an account share one id, so that a folder gets the message once. */
+    OpId of(Recipient recipient) {
         if (!isQueued) {
             return random.get();
         }
         MessageDigest all = sha256();
         all.update(digest);
-        ByteBuffer id =
-                ByteBuffer.wrap(all.digest(recipient.text().getBytes(StandardCharsets.UTF_8)));
+        String target = recipient.account() + "+" + recipient.detail();
+        ByteBuffer id = ByteBuffer.wrap(all.digest(target.getBytes(StandardCharsets.UTF_8)));
         return new OpId(new UUID(id.getLong(), id.getLong()));
     }
 

@@ -378,7 +378,7 @@ public final class LmtpSession {
                                     each.address().wellFormed(),
                                     each.recipient(),
                                     trace.literal(),
-                                    ids.of(each.address()),
+                                    ids.of(each.recipient()),
                                     ids.isQueued(),
                                     ended.isUtf8(),
                                     new EditedContent(trace.fields(each.address()), 0, message));
