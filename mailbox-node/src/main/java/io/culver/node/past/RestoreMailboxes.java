@@ -78,6 +78,8 @@ public record RestoreMailboxes(
         } else {
             result.mailboxes().forEach(it -> out.line("%s: %d messages", it.name(), it.messages()));
             result.printPreview(out);
+            out.note(
+                    "mujmap takes these copies for the originals, and moves those here. For its users, restore without --into");
         }
     }
 }

@@ -85,6 +85,7 @@ final class ReturnPlanner {
             MailboxState past, boolean wasInTrash, List<SelectedRows> rows, EmailSet emails) {
         MailboxName home = home(past, wasInTrash);
         plan.recreate(past, home);
+        plan.readers().add(home, past.acl());
         EmailSet missing = lacking(home, emails);
         contents(home).addAll(missing);
         if (!wasInTrash) {

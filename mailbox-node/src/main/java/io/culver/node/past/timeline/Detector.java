@@ -123,7 +123,11 @@ final class Detector implements MailVisitor {
                 messages.stream().map(NewMessage::email).filter(everDeleted::contains).toList();
         if (!known.isEmpty()) {
             EmailSet restored = EmailSet.with(known);
-            returns.arrived(at, Optional.empty(), mailbox.id(), mailbox.name(), restored);
+            if (at.entry().origin() instanceof Origin.Operator by && by.restoresFolder()) {
+                returns.copied(restored);
+            } else {
+                returns.arrived(at, Optional.empty(), mailbox.id(), mailbox.name(), restored);
+            }
             if (at.entry().origin() instanceof Origin.Operator) {
                 var _ = bursts.add(at, Step.of(at, Kind.RESTORED, mailbox), List.of(), restored);
             }

@@ -138,6 +138,15 @@ final class Returns {
         }
     }
 
+    /**
+     * A restored folder has lost messages. They are not missing, but an undo still takes them home.
+     */
+    void copied(EmailSet emails) {
+        awaiting(emails).stream()
+                .filter(it -> it.step.loses())
+                .forEach(it -> it.excused.addAll(it.open.intersect(emails)));
+    }
+
     private static boolean isHome(
             AccountState state, Burst burst, MailboxId mailbox, MailboxName name) {
         return mailbox.equals(burst.key.mailbox())
