@@ -195,7 +195,7 @@ culver:
     # Whether a process with all roles takes mail from an MTA, such as Postfix. The role `lmtp` always does.
     enabled: false
     # The address and port for LMTP. Any program that reaches the port can send mail to all users. 0 picks a
-    # free port.
+    # free port. The address `none` closes the port, and leaves only the socket.
     address: 127.0.0.1
     port: 1024
     # A Unix socket on which to listen in addition to the port, such as `/run/culver/lmtp`. Every system user

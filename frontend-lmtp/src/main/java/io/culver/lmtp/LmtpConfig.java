@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param filters what the operator has set for Sieve scripts
  */
 public record LmtpConfig(
-        InetSocketAddress address,
+        Optional<InetSocketAddress> address,
         Optional<Path> socket,
         String hostName,
         DataSize maxMessage,

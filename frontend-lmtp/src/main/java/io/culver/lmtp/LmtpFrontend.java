@@ -19,6 +19,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -33,7 +34,7 @@ public final class LmtpFrontend implements AutoCloseable {
     private final Deliveries deliveries;
     private final RuleStreams ruleStreams;
     private final LmtpServer server;
-    private final InetSocketAddress address;
+    private final Optional<InetSocketAddress> address;
 
     /**
      * Starts a server, or fails with {@link UncheckedIOException} and leaves nothing running.
@@ -77,7 +78,7 @@ public final class LmtpFrontend implements AutoCloseable {
                         clock);
         server = new LmtpServer(sessions, transport, config.balancers(), meters);
         try {
-            address = server.listen(config.address());
+            address = config.address().map(server::listen);
             config.socket().ifPresent(server::listen);
         } catch (UncheckedIOException inUse) {
             close();
@@ -87,6 +88,11 @@ public final class LmtpFrontend implements AutoCloseable {
 
     /** Where the server listens. */
     public InetSocketAddress address() {
+        return address.orElseThrow();
+    }
+
+    /** The same; absent if it has only a Unix socket. */
+    public Optional<InetSocketAddress> port() {
         return address;
     }
 

@@ -168,7 +168,8 @@ final class DeliveryHost implements AutoCloseable {
         frontend =
                 new LmtpFrontend(
                         new LmtpConfig(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                                Optional.of(
+                                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                                 Optional.of(socket),
                                 "mail.example.org",
                                 new DataSize(MESSAGE),

@@ -1,6 +1,7 @@
 package io.culver.standalone.command;
 
 import io.culver.imap.ImapFrontend;
+import io.culver.lmtp.LmtpFrontend;
 import io.culver.model.HostPort;
 import io.culver.node.past.TimelineRow;
 import io.culver.standalone.config.ConfigurationException;
@@ -53,9 +54,9 @@ record DemoWelcome(
                 .flatMap(Pop3Ports::tlsAddress)
                 .ifPresent(at -> out.printf("%n  POP3      %s with TLS", text(at)));
         server.lmtp()
-                .ifPresent(at ->
-                        out.printf(
-                                "%n  LMTP      %s takes mail for %s", text(at.address()), address));
+                .flatMap(LmtpFrontend::port)
+                .ifPresent(
+                        at -> out.printf("%n  LMTP      %s takes mail for %s", text(at), address));
         server.auth()
                 .ifPresent(at -> out.printf("%n  Auth      %s checks logins for an MTA", text(at)));
         server.lookup()
@@ -70,7 +71,7 @@ record DemoWelcome(
         String curl = "curl -k --user " + word(password.isEmpty() ? login : login + ":" + password);
         out.printf("Read mail:%n%n  %s %s%n", curl, word("imaps://" + text(tls) + "/"));
         out.printf("  %s 'imaps://%s/INBOX;MAILINDEX=1'%n%n", curl, text(tls));
-        server.lmtp().ifPresent(at -> printSending(at.address(), out));
+        server.lmtp().flatMap(LmtpFrontend::port).ifPresent(at -> printSending(at, out));
         server.http()
                 .ifPresent(at ->
                         out.printf(

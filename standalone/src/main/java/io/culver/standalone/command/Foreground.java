@@ -1,6 +1,7 @@
 package io.culver.standalone.command;
 
 import io.culver.imap.ImapFrontend;
+import io.culver.lmtp.LmtpFrontend;
 import io.culver.model.HostPort;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -104,7 +105,7 @@ final class Foreground {
         server.frontend().ifPresent(this::print);
         server.pop3().ifPresent(this::print);
         server.jmap().ifPresent(at -> print("JMAP", at));
-        server.lmtp().ifPresent(lmtp -> print("LMTP", lmtp.address()));
+        server.lmtp().flatMap(LmtpFrontend::port).ifPresent(it -> print("LMTP", it));
         server.scripts().ifPresent(at -> print("ManageSieve", at));
         server.site().ifPresent(at -> print("Port for a standby", at));
         server.http().ifPresent(at -> print("HTTP", at));

@@ -107,7 +107,7 @@ final class FrontendRoles {
                                         this::opId,
                                         process.clock(),
                                         process.meters())));
-        lmtp.ifPresent(it -> process.listens("lmtp", it.address()));
+        lmtp.flatMap(LmtpFrontend::port).ifPresent(it -> process.listens("lmtp", it));
     }
 
     /** Those of the IMAP server; a process without one loads them here. */

@@ -6,12 +6,14 @@ import io.culver.lmtp.relay.Relay;
 import io.culver.lmtp.relay.SmtpRelay;
 import io.culver.model.DataSize;
 import io.culver.model.NameForm;
+import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.FilterSettings;
 import io.culver.standalone.config.LimitSettings;
 import io.culver.standalone.config.LmtpSettings;
 import io.culver.standalone.config.NumberRange;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -33,7 +35,7 @@ final class LmtpConfigs {
                         1, 1024, "culver.limits.message-mebibytes", limits.messageMebibytes());
         String host = hostName();
         return new LmtpConfig(
-                Addresses.of("culver.lmtp", settings.address(), settings.port()),
+                address(settings),
                 Optional.of(settings.socket()).filter(it -> !it.isEmpty()).map(Path::of),
                 host,
                 DataSize.ofMebibytes(mebibytes),
@@ -59,5 +61,15 @@ final class LmtpConfigs {
         } catch (UnknownHostException e) {
             return "localhost";
         }
+    }
+
+    private static Optional<InetSocketAddress> address(LmtpSettings settings) {
+        if (!settings.address().equals("none")) {
+            return Optional.of(Addresses.of("culver.lmtp", settings.address(), settings.port()));
+        }
+        if (settings.socket().isEmpty()) {
+            throw new ConfigurationException("culver.lmtp.address is none: set culver.lmtp.socket");
+        }
+        return Optional.empty();
     }
 }
