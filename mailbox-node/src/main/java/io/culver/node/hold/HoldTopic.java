@@ -94,7 +94,7 @@ public final class HoldTopic implements Topic {
                         core.node().random());
         Supplier<String> era = () -> neighbours.sites().term() + " " + core.copy().era();
         approvals = new Approvals(store, matters, access.callers(), access.access(), era, fourEyes);
-        releases = new Releases(store, neighbours.files());
+        releases = new Releases(store, neighbours.files(), core.copy());
         check = new DailyCheck(store, states, core.mail().owners());
         peers = core.node().peers();
         Gauge.builder("culver_holds_oversized", oversized, AtomicInteger::get)
@@ -127,6 +127,10 @@ public final class HoldTopic implements Topic {
 
     NamedAccounts named() {
         return named;
+    }
+
+    Releases releases() {
+        return releases;
     }
 
     Placing placing() {

@@ -16,7 +16,6 @@ import io.culver.node.api.RecordJson;
 import io.culver.node.api.Right;
 import io.culver.node.hold.NameChoice.Candidate;
 import io.culver.node.hold.store.Countdown;
-import io.culver.node.hold.store.Hold;
 import io.culver.node.hold.store.HoldRequest;
 import io.culver.node.hold.store.HoldStore;
 import io.culver.node.hold.store.Matter;
@@ -67,11 +66,12 @@ public record ReleaseHold(
                         "the hold of " + it.id() + " is damaged: first repeat 'hold add'");
             }
         }
-        if (chosen.stream().anyMatch(it -> it.hold().flatMap(Hold::released).isEmpty())) {
+        Releases releases = topic.releases();
+        if (chosen.stream().anyMatch(it -> it.hold().flatMap(releases::running).isEmpty())) {
             Permit permit =
                     topic.approvals()
                             .begin(on, found, HoldRequest.Purpose.RELEASE, new Done(), chosen);
-            chosen.forEach(it -> release(topic.store(), found, it.id()));
+            chosen.forEach(it -> release(releases, found, it.id()));
             topic.approvals().finish(permit, Optional.empty());
         }
         Map<AccountId, LoginName> names =
@@ -79,13 +79,16 @@ public record ReleaseHold(
         return new Released(found.name(), topic.shown(found, names, on.caller()));
     }
 
-    private static void release(HoldStore store, Matter matter, AccountId account) {
+    private static void release(Releases releases, Matter matter, AccountId account) {
+        HoldStore store = releases.store();
         Optional<Countdown> begun = Optional.of(Countdown.begin(store.clock().instant()));
         var _ =
                 store.change(
                         account,
                         matter.id(),
-                        stored -> stored.map(it -> it.withRelease(it.released().or(() -> begun))));
+                        stored ->
+                                stored.map(it ->
+                                        it.withRelease(releases.running(it).or(() -> begun))));
     }
 
     private List<Custodian> choose(List<Custodian> all, NameForms forms) {

@@ -1,5 +1,6 @@
 package io.culver.node.hold;
 
+import io.culver.mailbox.peer.StoreCopy;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Counts the days of releases, ends their holds, and removes the accounts from their matters. Each
  * step can be repeated, also by two nodes at once.
  */
-record Releases(HoldStore store, StoredFiles files) {
+record Releases(HoldStore store, StoredFiles files, StoreCopy copy) {
     private static final Logger log = LoggerFactory.getLogger(Releases.class);
 
     /** One read if there is no matter. */
@@ -77,6 +78,13 @@ record Releases(HoldStore store, StoredFiles files) {
     }
 
     private Optional<Hold> counted(Hold hold) {
+        if (hold.released().isPresent() && running(hold).isEmpty()) {
+            log.atWarn()
+                    .addKeyValue("matter", hold.name())
+                    .log(
+                            "The release of a legal hold is cancelled, as the store was restored; repeat 'hold release'");
+            return Optional.of(hold.withRelease(Optional.empty()));
+        }
         Instant now = store.clock().instant();
         Optional<Countdown> next = hold.released().map(it -> it.at(now));
         return next.filter(Countdown::isOver).isPresent()
@@ -96,5 +104,13 @@ record Releases(HoldStore store, StoredFiles files) {
             store.find(account, matter)
                     .ifPresent(it -> store.index(account, it)); // placed again meanwhile
         }
+    }
+
+    /**
+     * The countdown of a hold, unless it began before a restore: an officer may have cancelled it
+     * in the lost time.
+     */
+    Optional<Countdown> running(Hold hold) {
+        return hold.released().filter(it -> copy.lastLoss().filter(it.began()::isBefore).isEmpty());
     }
 }

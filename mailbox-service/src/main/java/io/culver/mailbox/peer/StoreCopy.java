@@ -1,6 +1,7 @@
 package io.culver.mailbox.peer;
 
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.limits.BackupLimits;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.Store;
 import io.culver.model.MailError;
@@ -158,5 +159,10 @@ public final class StoreCopy {
 
     public static StoreCopy of(Store store, Clock clock) {
         return new StoreCopy(store.accounts().registry(), clock);
+    }
+
+    /** When the store was last declared the original, or was recovered with a loss. */
+    public Optional<Instant> lastLoss() {
+        return pause.lastEnd().map(it -> it.minus(BackupLimits.SWEEPING_PAUSE));
     }
 }
