@@ -13,7 +13,6 @@ import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.EntryId;
 import io.culver.model.LoginName;
-import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.node.record.AccountRecord;
 import io.culver.node.site.link.Primary;
@@ -30,7 +29,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
@@ -53,17 +51,16 @@ final class AccountTurn implements LogCopy.Watcher {
     private final Instant begun;
     private final boolean wasLeftOut;
     private final boolean wantsRecord;
+    private final TurnDeadline deadline = new TurnDeadline();
     private final Set<Long> missing = new ConcurrentSkipListSet<>();
     private volatile Optional<Instant> complete;
     private volatile Optional<LoginName> name;
     private volatile long copied;
     private volatile boolean isSmall;
-    private volatile Instant deadline = Instant.MAX;
+
     private Optional<Own> prepared = Optional.empty();
     private Optional<ModSeq> reached = Optional.empty();
     private boolean isErased;
-    private boolean isDetached;
-    private boolean hasEnded;
 
     /**
      * @param begun as {@link Assignment#begun}
@@ -129,7 +126,7 @@ final class AccountTurn implements LogCopy.Watcher {
         } catch (RuntimeException failure) {
             next = leftOut(LeftOut.Cause.FAILED, LeftOutRows.reason(failure));
         } finally {
-            end();
+            deadline.end();
         }
         if (next.isEmpty() && isDetached()) {
             // The time of its part has advanced meanwhile, so only a later turn may delete the row.
@@ -141,35 +138,25 @@ final class AccountTurn implements LogCopy.Watcher {
         return row.end(isDiscarded() ? row.stored() : next, reached);
     }
 
-    private synchronized void end() {
-        hasEnded = true;
-    }
-
-    synchronized boolean isDetached() {
-        return isDetached;
+    boolean isDetached() {
+        return deadline.isDetached();
     }
 
     /** Leaves the account out, so that the turn can continue after its pass. */
-    synchronized boolean tryToDetach() {
-        if (hasEnded) {
-            return false;
+    boolean tryToDetach() {
+        return deadline.tryToDetach(this::leaveOut, node::now);
+    }
+
+    private void leaveOut() {
+        if (!node.here().has(account)) {
+            complete = Optional.empty();
         }
-        try {
-            if (!node.here().has(account)) {
-                complete = Optional.empty();
-            }
-            row.storeIfAbsent(unfinished());
-        } catch (MailException | CancellationException _) {
-            return false;
-        }
-        deadline = node.now().plus(SiteLimits.DETACHED_TURN);
-        isDetached = true;
-        return true;
+        row.storeIfAbsent(unfinished());
     }
 
     /** Ends the turn after its next message or page of entries. */
     void stopSoon() {
-        deadline = Instant.MIN;
+        deadline.expire();
     }
 
     private Optional<LeftOut> unfinished() {
@@ -480,7 +467,7 @@ final class AccountTurn implements LogCopy.Watcher {
 
     @Override
     public boolean isOverdue() {
-        return node.now().isAfter(deadline)
+        return deadline.hasPassed(node.now())
                 || node.here().site().known().role() != SiteRole.STANDBY;
     }
 
