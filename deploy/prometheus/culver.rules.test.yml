@@ -311,6 +311,19 @@ tests:
             exp_annotations:
               summary: "A domain has been suspended for three days: Postfix returns its mail after five"
               runbook: docs/operating/domains.md#suspending-a-domain
+  - name: CulverHoldReaddressed waits for 10m
+    interval: 1m
+    input_series:
+      - {series: 'culver_holds_readdressed{job="culver"}', values: '1x20'}
+    alert_rule_test:
+      - {alertname: CulverHoldReaddressed, eval_time: 5m, exp_alerts: []}
+      - alertname: CulverHoldReaddressed
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver}
+            exp_annotations:
+              summary: "An address under legal hold leads to an account that is not held"
+              runbook: docs/operating/legal-hold.md#an-address-changes-hands
   - name: CulverTablesUntuned waits for 1h
     interval: 1m
     input_series:

@@ -398,6 +398,14 @@ groups:
         annotations:
           summary: "A domain has been suspended for three days: Postfix returns its mail after five"
           runbook: docs/operating/domains.md#suspending-a-domain
+      - alert: CulverHoldReaddressed
+        expr: >-
+          max by (job, namespace) (culver_holds_readdressed) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "An address under legal hold leads to an account that is not held"
+          runbook: docs/operating/legal-hold.md#an-address-changes-hands
       - alert: CulverTablesUntuned
         expr: >-
           max by (job, namespace) (culver_cassandra_untuned_tables) > 0

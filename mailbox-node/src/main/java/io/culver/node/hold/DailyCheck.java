@@ -1,5 +1,6 @@
 package io.culver.node.hold;
 
+import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.owner.AccountOwners;
@@ -16,7 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Visits each account under hold: lists it in its matters, and measures what they keep. */
-record DailyCheck(HoldStore store, AccountStates states, AccountOwners owners) {
+record DailyCheck(
+        HoldStore store, AccountStates states, AccountOwners owners, AccountDirectory directory) {
     private static final Logger log = LoggerFactory.getLogger(DailyCheck.class);
 
     /** Returns the number of accounts that are too large. */
@@ -71,5 +73,27 @@ record DailyCheck(HoldStore store, AccountStates states, AccountOwners owners) {
 
     private static Instant begin(Hold hold) {
         return hold.keptFrom().orElse(hold.placed());
+    }
+
+    /** The number of accounts with an address that leads to an account outside their matter. */
+    int countReaddressed(DirectorySlice slice) {
+        int count = 0;
+        for (var it : store.in(slice).entrySet()) {
+            if (it.getValue().holds().stream().anyMatch(hold -> isReaddressed(it.getKey(), hold))) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    private boolean isReaddressed(AccountId account, Hold hold) {
+        return hold.released().isEmpty()
+                && new Custodian(account, hold.login(), Optional.of(hold))
+                        .successors(directory).stream()
+                                .anyMatch(it -> !isHeldFor(hold.matter(), it));
+    }
+
+    private boolean isHeldFor(String matter, AccountId account) {
+        return store.soundHoldsOf(account).stream().anyMatch(it -> it.matter().equals(matter));
     }
 }

@@ -53,6 +53,7 @@ public final class HoldTopic implements Topic {
     private final DeletionGuard guard;
     private final Peers peers;
     private final AtomicInteger oversized = new AtomicInteger();
+    private final AtomicInteger readdressed = new AtomicInteger();
     private final Neighbours neighbours;
 
     /**
@@ -95,8 +96,10 @@ public final class HoldTopic implements Topic {
         Supplier<String> era = () -> neighbours.sites().term() + " " + core.copy().era();
         approvals = new Approvals(store, matters, access.callers(), access.access(), era, fourEyes);
         releases = new Releases(store, neighbours.files(), core.copy());
-        check = new DailyCheck(store, states, core.mail().owners());
+        check = new DailyCheck(store, states, core.mail().owners(), directory);
         peers = core.node().peers();
+        Gauge.builder("culver_holds_readdressed", readdressed, AtomicInteger::get)
+                .register(core.node().meters());
         Gauge.builder("culver_holds_oversized", oversized, AtomicInteger::get)
                 .register(core.node().meters());
 
@@ -198,10 +201,16 @@ public final class HoldTopic implements Topic {
 
     private void checkOwn(Pass pass) {
         var found = new AtomicInteger();
+        var elsewhere = new AtomicInteger();
         if (neighbours.isPrimary().getAsBoolean()) {
             pass.forEachOwn(
-                    DirectorySlice.ALL, it -> found.addAndGet(check.run(it, pass::giveWay)));
+                    DirectorySlice.ALL,
+                    it -> {
+                        found.addAndGet(check.run(it, pass::giveWay));
+                        elsewhere.addAndGet(check.countReaddressed(it));
+                    });
         }
         oversized.set(found.get());
+        readdressed.set(elsewhere.get());
     }
 }

@@ -50,7 +50,14 @@ final class Tally {
 
     void add(Gap gap) {
         switch (gap.reason()) {
-            case DAMAGED, MISSING, LOG_DAMAGED, LOG_MISSING, LOGINS_DAMAGED, LATE, FORKED ->
+            case DAMAGED,
+                    MISSING,
+                    LOG_DAMAGED,
+                    LOG_MISSING,
+                    LOGINS_DAMAGED,
+                    LATE,
+                    FORKED,
+                    READDRESSED ->
                     unreadable++;
             case DOCUMENTS, TOO_LONG -> unsearched++;
             case SWEPT -> swept++;
