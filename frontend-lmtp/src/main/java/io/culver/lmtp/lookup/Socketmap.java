@@ -10,18 +10,22 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Three tables with addresses as keys. {@code recipients} has all for which mail is accepted;
- * {@code senders} has the login names of the users who may send as each; {@code groups} has the
- * addresses of the users behind that of a group.
+ * Four tables with addresses as keys. {@code blocked} has the login names that may not send any
+ * more; {@code recipients} has all for which mail is accepted; {@code senders} has the login names
+ * of the users who may send as each; {@code groups} has the addresses of the users behind that of a
+ * group.
  */
 final class Socketmap {
     private static final String RECIPIENTS = "recipients";
     private static final String SENDERS = "senders";
     private static final String GROUPS = "groups";
+    private static final String BLOCKED = "blocked";
     private static final String FOUND = "OK ";
     private static final String NOT_FOUND = "NOTFOUND ";
 
@@ -62,8 +66,8 @@ final class Socketmap {
     private String reply(Text request) {
         int space = request.value().indexOf(' ');
         String table = request.value().substring(0, Math.max(0, space));
-        if (!List.of(RECIPIENTS, SENDERS, GROUPS).contains(table)) {
-            return refusal("No such table; there are recipients, senders and groups");
+        if (!List.of(RECIPIENTS, SENDERS, GROUPS, BLOCKED).contains(table)) {
+            return refusal("No such table; there are recipients, senders, groups and blocked");
         }
         String address = request.value().substring(space + 1);
         try {
@@ -78,11 +82,23 @@ final class Socketmap {
 
     private Optional<String> find(String table, String address) {
         return switch (table) {
+            case BLOCKED ->
+                    Optional.of("REJECT This account may not send").filter(_ -> !maySend(address));
             case GROUPS -> members(address);
             case SENDERS ->
                     owners.ownerOf(address, Owners.Purpose.SENDING).flatMap(Socketmap::sender);
             default -> owners.ownerOf(address, Owners.Purpose.DELIVERY).map(_ -> address);
         };
+    }
+
+    /**
+     * Postfix looks up no empty sender, so a connection that is still logged in could send with
+     * that.
+     */
+    private boolean maySend(String login) {
+        String senders = find(SENDERS, login).orElse("");
+        return Stream.of(senders.split(","))
+                .anyMatch(it -> it.toUpperCase(Locale.ROOT).equals(login.toUpperCase(Locale.ROOT)));
     }
 
     /** Postfix also asks for domains, and for the bare names of its local users. */

@@ -171,9 +171,11 @@ class MtaLookupsTest {
 
         assertEquals(NOT_FOUND, postfix.reply());
         assertEquals(
-                "PERM No such table; there are recipients, senders and groups", postfix.reply());
+                "PERM No such table; there are recipients, senders, groups and blocked",
+                postfix.reply());
         assertEquals(
-                "PERM No such table; there are recipients, senders and groups", postfix.reply());
+                "PERM No such table; there are recipients, senders, groups and blocked",
+                postfix.reply());
         assertEquals("OK ada", postfix.reply());
         assertEquals(UNDECIDED, postfix.policy(tooLong, "5000"));
     }
