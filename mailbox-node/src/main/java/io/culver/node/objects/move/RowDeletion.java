@@ -55,7 +55,11 @@ final class RowDeletion {
             return;
         }
         Optional<SlimMetas> slimming =
-                environment.store().messages().slimMetas().filter(this::maySlim);
+                environment
+                        .store()
+                        .messages()
+                        .slimMetas()
+                        .filter(it -> maySlim(it) && (visit.isOrdered() || !awaitsOrder()));
         if (parcel.stage() == Stage.ALONE && slimming.isEmpty()) {
             return;
         }
@@ -101,6 +105,18 @@ final class RowDeletion {
      */
     private boolean maySlim(SlimMetas metas) {
         return (ports.seesAllNodes() || hasSlimmed(metas)) && ports.maySlim();
+    }
+
+    /**
+     * Version 0.4 deleted rows without slimming. Kubernetes hides a pod that hangs, so only the
+     * operator knows when the last such node is gone.
+     */
+    private boolean awaitsOrder() {
+        return environment
+                .records()
+                .installation()
+                .filter(it -> it.hasDeletedRows() && !it.hasSlimMetas())
+                .isPresent();
     }
 
     /** A legal hold sets the mark, too, and does not wait for nodes that hang. */

@@ -8,13 +8,15 @@ final class Visit {
     private final AccountId account;
     private final ContentAges contentAges;
     private final Tally tally;
+    private final boolean isOrdered;
     private Instant due;
     private boolean mayDeleteRows;
 
     /**
      * @param due the latest time of the next visit
      */
-    Visit(AccountId account, ContentAges contentAges, Tally tally, Instant due) {
+    Visit(AccountId account, ContentAges contentAges, Tally tally, Instant due, boolean isOrdered) {
+        this.isOrdered = isOrdered;
         this.account = account;
         this.contentAges = contentAges;
         this.tally = tally;
@@ -54,5 +56,10 @@ final class Visit {
             checks.run();
             mayDeleteRows = true;
         }
+    }
+
+    /** Whether an operator has asked for it. */
+    boolean isOrdered() {
+        return isOrdered;
     }
 }
