@@ -32,6 +32,8 @@ final class CatalogueReference {
             case "sections" -> sections("Name | Value", it -> it.key() + " | " + it.content());
             case "section-bounds" -> sections("Rows | Tombstones", it -> cells(it.bound()));
             case "section-fates" -> sections(FATE, it -> cells(it.fate()));
+            case "table-holds" -> tables("Legal hold | Rescue", it -> holdAndRescue(it.fate()));
+            case "section-holds" -> sections("Legal hold | Rescue", it -> holdAndRescue(it.fate()));
             default -> throw new IllegalArgumentException("the catalogue has no part " + name);
         };
     }
@@ -74,5 +76,9 @@ final class CatalogueReference {
 
     private static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String holdAndRescue(Fate fate) {
+        return word(fate.hold()) + " | " + word(fate.rescue()).replace('_', ' ');
     }
 }

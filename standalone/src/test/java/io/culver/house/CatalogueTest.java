@@ -1,9 +1,12 @@
 package io.culver.house;
 
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.node.NodeCatalogue;
+import io.culver.node.site.store.SettingRow;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Catalogue;
 import io.culver.storage.catalogue.Erasure;
@@ -18,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -98,8 +102,10 @@ class CatalogueTest {
     @Test
     void refusesAFateThatCannotBeCarriedOut() {
         Bound bound = Bound.readByName("1");
-        Fate carried = Fate.ofAccount(Fate.Standby.LOCAL, Fate.Pack.CARRIED, Erasure.WITH_MAIL);
-        Fate ofDomain = Fate.ofDomain(Fate.Standby.LOCAL, Erasure.WITH_DOMAIN);
+        Fate carried =
+                Fate.ofAccount(
+                        Fate.Standby.LOCAL, Fate.Pack.CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL);
+        Fate ofDomain = Fate.ofDomain(Fate.Standby.LOCAL, SKIPPED, Erasure.WITH_DOMAIN);
 
         assertThrows(
                 IllegalArgumentException.class,
@@ -128,5 +134,16 @@ class CatalogueTest {
             }
         }
         return found.stream().sorted().toList();
+    }
+
+    @Test
+    void aRescueComparesEachDeclaredSetting() {
+        assertEquals(
+                NodeCatalogue.ALL.sections().stream()
+                        .filter(it -> it.fate().rescue() == Fate.Rescue.AS_SETTING)
+                        .collect(Collectors.toSet()),
+                Stream.of(SettingRow.values())
+                        .flatMap(it -> it.sections().stream())
+                        .collect(Collectors.toSet()));
     }
 }

@@ -1,6 +1,10 @@
 package io.culver.accounts.store;
 
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
+import static io.culver.storage.catalogue.Fate.Hold.RETAINED;
 import static io.culver.storage.catalogue.Fate.Pack.REBUILT;
+import static io.culver.storage.catalogue.Fate.Rescue.AS_SETTING;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.DERIVED;
 import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 
@@ -18,7 +22,7 @@ public final class AccountSections {
                     "domain",
                     "none",
                     new Bound("all domains", "those that were removed"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")));
 
     public static final Section LEDGER =
             new Section(
@@ -26,7 +30,7 @@ public final class AccountSections {
                     "`ledger`",
                     "its settings, sums and reservations, framed as in `domain.proto`",
                     Bound.readByName("1"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`"))
+                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`"))
                             .onRename("counted anew"));
 
     public static final Section MEMBER =
@@ -36,7 +40,8 @@ public final class AccountSections {
                     "how the account was counted, framed as in `domain.proto`",
                     new Bound(
                             "1, and 2 during a renaming", "the domains that the account has left"),
-                    Fate.ofAccount(SHIPPED, REBUILT, Erasure.WITH_LOG).onRename("rewritten"));
+                    Fate.ofAccount(SHIPPED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_LOG)
+                            .onRename("rewritten"));
 
     public static final Section DOMAIN_NAMES =
             new Section(
@@ -45,7 +50,12 @@ public final class AccountSections {
                     "none; `PART` is the name's hash code modulo 32",
                     new Bound(
                             "a 32nd of the domain's accounts", "a 32nd of those that have left it"),
-                    Fate.ofAccount(SHIPPED, REBUILT, Erasure.byTopic("at the deletion"))
+                    Fate.ofAccount(
+                                    SHIPPED,
+                                    REBUILT,
+                                    IGNORED,
+                                    SKIPPED,
+                                    Erasure.byTopic("at the deletion"))
                             .onRename("rewritten"));
 
     public static final Section DOMAIN_INDEX =
@@ -54,7 +64,7 @@ public final class AccountSections {
                     "`state`",
                     "how far the index of the domains' names is built",
                     new Bound("1", "none"),
-                    Fate.ofInstallation(SHIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.NAMES_NOBODY));
 
     public static final Section QUOTAS =
             new Section(
@@ -62,7 +72,7 @@ public final class AccountSections {
                     "`generation`",
                     "the number of changes of standard quotas",
                     new Bound("1", "none"),
-                    Fate.ofInstallation(SHIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.NAMES_NOBODY));
 
     public static final Section GROUPS =
             new Section(
@@ -71,7 +81,7 @@ public final class AccountSections {
                     "none: the index of all groups",
                     new Bound(
                             "a 32nd of the groups that ever had users", "those of removed domains"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")));
 
     public static final Section GROUPS_OF =
             new Section(
@@ -79,7 +89,7 @@ public final class AccountSections {
                     "group",
                     "none: the index of a domain's groups",
                     new Bound("those of the domain", "those of its former holder"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")));
 
     public static final Section GROUP_ADDRESSES =
             new Section(
@@ -87,7 +97,7 @@ public final class AccountSections {
                     "address",
                     "the name of the group that gets its mail",
                     new Bound("5,000", "those that were removed"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`")));
 
     public static final Section ADDRESSES_OF =
             new Section(
@@ -95,7 +105,7 @@ public final class AccountSections {
                     "address",
                     "none: the index of a group's addresses",
                     new Bound("50", "those that were removed"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")));
 
     public static final Section SUSPENDED =
             new Section(
@@ -103,7 +113,7 @@ public final class AccountSections {
                     "domain",
                     "none",
                     new Bound("10,000", "those that were resumed"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`")));
 
     public static final Section CHANGES =
             new Section(
@@ -111,7 +121,7 @@ public final class AccountSections {
                     "`suspensions`, `group-addresses`",
                     "the number of their changes",
                     Bound.readByName("2"),
-                    Fate.ofInstallation(SHIPPED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.NAMES_NOBODY));
 
     public static final Section NAMES_IN_USE =
             new Section(
@@ -119,7 +129,7 @@ public final class AccountSections {
                     "`in-use`",
                     "none: login names are recorded, for a receiver or a standby",
                     new Bound("1", "none"),
-                    Fate.ofInstallation(DERIVED, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(DERIVED, SKIPPED, Erasure.NAMES_NOBODY));
 
     public static final Section NAMES =
             new Section(
@@ -127,7 +137,8 @@ public final class AccountSections {
                     Section.ACCOUNT_ID,
                     "its login names with their times, as in `logins.proto`",
                     Bound.readByName("N / 1,024"),
-                    Fate.ofAccount(DERIVED, REBUILT, Erasure.WITH_LOG).onRename("adds the name"));
+                    Fate.ofAccount(DERIVED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_LOG)
+                            .onRename("adds the name"));
 
     public static final Section INTENTS =
             new Section(
@@ -138,6 +149,8 @@ public final class AccountSections {
                     Fate.ofAccount(
                             Fate.Standby.LOCAL,
                             Fate.Pack.STAYS,
+                            IGNORED,
+                            SKIPPED,
                             Erasure.byTopic("at the operation's end")));
 
     public static final Section FORMER =
@@ -146,7 +159,8 @@ public final class AccountSections {
                     Section.ACCOUNT_ID,
                     "none: the deleted account is of an earlier holder of its domain",
                     Bound.readByName("deleted accounts / 4,096"),
-                    Fate.ofAccount(SHIPPED, Fate.Pack.DROPPED, Erasure.WITH_LOG));
+                    Fate.ofAccount(
+                            SHIPPED, Fate.Pack.DROPPED, RETAINED, SKIPPED, Erasure.WITH_LOG));
 
     public static final Section DELETED_AS =
             new Section(
@@ -155,7 +169,7 @@ public final class AccountSections {
                     "none: on Cassandra, the index of deleted accounts; `ID` is a digest of a name",
                     new Bound("the deleted accounts that had one name", "those that were removed"),
                     Fate.ofInstallation(
-                            DERIVED, Erasure.byTopic("with the record of the deletion")));
+                            DERIVED, SKIPPED, Erasure.byTopic("with the record of the deletion")));
 
     public static final Section DELETED_IN =
             new Section(
@@ -164,7 +178,7 @@ public final class AccountSections {
                     "none: the same by domain; `ID` is a digest of a domain and one of 32 parts",
                     new Bound("a domain's deleted accounts / 32", "those that were removed"),
                     Fate.ofInstallation(
-                            DERIVED, Erasure.byTopic("with the record of the deletion")));
+                            DERIVED, SKIPPED, Erasure.byTopic("with the record of the deletion")));
 
     public static final List<Section> ALL =
             List.of(

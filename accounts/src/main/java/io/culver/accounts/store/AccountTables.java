@@ -1,8 +1,13 @@
 package io.culver.accounts.store;
 
+import static io.culver.storage.catalogue.Fate.Hold.EXPORTED;
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
+import static io.culver.storage.catalogue.Fate.Hold.RETAINED;
 import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
 import static io.culver.storage.catalogue.Fate.Pack.REBUILT;
 import static io.culver.storage.catalogue.Fate.Pack.STAYS;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
+import static io.culver.storage.catalogue.Fate.Rescue.WITH_ACCOUNT;
 import static io.culver.storage.catalogue.Fate.Standby.DERIVED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
@@ -21,35 +26,47 @@ public final class AccountTables {
                             "login",
                             List.of("DIRECTORY", "ACCOUNT"),
                             new Bound("1", "1"),
-                            Fate.ofAccount(SHIPPED, CARRIED, Erasure.byTopic("at the deletion"))
+                            Fate.ofAccount(
+                                            SHIPPED,
+                                            CARRIED,
+                                            IGNORED,
+                                            WITH_ACCOUNT,
+                                            Erasure.byTopic("at the deletion"))
                                     .onRename("rewritten")),
                     new StoredTable(
                             "account_name",
                             List.of("NAME"),
                             new Bound("1", "1"),
-                            Fate.ofAccount(DERIVED, REBUILT, Erasure.byTopic("at the deletion"))
+                            Fate.ofAccount(
+                                            DERIVED,
+                                            REBUILT,
+                                            IGNORED,
+                                            SKIPPED,
+                                            Erasure.byTopic("at the deletion"))
                                     .onRename("rewritten")),
                     new StoredTable(
                             "deleted_account",
                             List.of("DELETED_ACCOUNT"),
                             new Bound("1", "1"),
-                            Fate.ofAccount(SHIPPED, STAYS, Erasure.WITH_LOG)),
+                            Fate.ofAccount(
+                                    SHIPPED, STAYS, RETAINED, WITH_ACCOUNT, Erasure.WITH_LOG)),
                     new StoredTable(
                             "credential",
                             List.of("CREDENTIAL"),
                             new Bound(
                                     "the credentials of one account", "those that it has revoked"),
-                            Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL)),
+                            Fate.ofAccount(
+                                    SHIPPED, CARRIED, IGNORED, WITH_ACCOUNT, Erasure.WITH_MAIL)),
                     new StoredTable(
                             "login_history",
                             List.of("LOGINS"),
                             new Bound("1", "1"),
-                            Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL)),
+                            Fate.ofAccount(SHIPPED, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL)),
                     new StoredTable(
                             "grant_key",
                             List.of("GRANT_KEY"),
                             new Bound("1", "1"),
-                            Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY)),
+                            Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY)),
                     new StoredTable(
                             "session_end",
                             List.of("SESSION_END"),
@@ -57,7 +74,11 @@ public final class AccountTables {
                                     "one account's changes of credentials in a day",
                                     "the same of ten days"),
                             Fate.ofAccount(
-                                    LOCAL, STAYS, Erasure.byTopic("after two days at most"))),
+                                    LOCAL,
+                                    STAYS,
+                                    IGNORED,
+                                    SKIPPED,
+                                    Erasure.byTopic("after two days at most"))),
                     new StoredTable(
                             "shared_with",
                             List.of("SHARED_WITH"),
@@ -67,13 +88,16 @@ public final class AccountTables {
                             Fate.ofAccount(
                                             SHIPPED,
                                             REBUILT,
+                                            IGNORED,
+                                            WITH_ACCOUNT,
                                             Erasure.leaves("a digest of each name"))
                                     .onRename("rewritten")),
                     new StoredTable(
                             "registry",
                             List.of("REGISTRY"),
                             new Bound("a section: see below", "see below"),
-                            Fate.ofInstallation(SHIPPED, Erasure.byTopic("as each section says"))));
+                            Fate.ofInstallation(
+                                    SHIPPED, SKIPPED, Erasure.byTopic("as each section says"))));
 
     private AccountTables() {}
 }

@@ -1,7 +1,10 @@
 package io.culver.node.access;
 
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
 import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
 import static io.culver.storage.catalogue.Fate.Pack.DROPPED;
+import static io.culver.storage.catalogue.Fate.Rescue.AS_SETTING;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 
@@ -13,14 +16,16 @@ import java.util.List;
 
 /** What the registry stores for administrators and the ways into an account. */
 public final class AccessSections {
-    static final Section ADMINISTRATORS =
+    public static final Section ADMINISTRATORS =
             new Section(
                     "administrator",
                     "login name",
                     "rights, domains, end, maker, SHA-256 of the token",
                     new Bound("all administrators", "those that were removed"),
                     Fate.ofInstallation(
-                            SHIPPED, Erasure.byTopic("when removed; support with its account")));
+                            SHIPPED,
+                            AS_SETTING,
+                            Erasure.byTopic("when removed; support with its account")));
 
     static final Section LINKED_ACCOUNTS =
             new Section(
@@ -31,6 +36,8 @@ public final class AccessSections {
                     Fate.ofAccount(
                             SHIPPED,
                             DROPPED,
+                            IGNORED,
+                            SKIPPED,
                             Erasure.byTopic("with the mail; support at the deletion")));
 
     static final Section ADMINISTRATORS_OF =
@@ -39,7 +46,7 @@ public final class AccessSections {
                     "name and id",
                     "none: the index of a domain's administrators",
                     new Bound("those of the domain", "those that it has lost"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("with the administrator")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the administrator")));
 
     static final Section CONSOLE =
             new Section(
@@ -47,7 +54,7 @@ public final class AccessSections {
                     "id of a login",
                     "logins to the console",
                     new Bound("10", "the ended logins of one person"),
-                    Fate.ofAccount(LOCAL, DROPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
     static final Section LOGIN_LINKS =
             new Section(
@@ -55,16 +62,16 @@ public final class AccessSections {
                     Section.ACCOUNT_ID,
                     "an unused login link",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(LOCAL, DROPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
     /** A standby of 0.4 accepts these sections because they begin with {@code journal-}. */
-    static final Section DEMANDS =
+    public static final Section DEMANDS =
             new Section(
                     "journal-demands-XYZ",
                     Section.ACCOUNT_ID,
                     "since when a new password or authentication is demanded",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(SHIPPED, CARRIED, IGNORED, AS_SETTING, Erasure.WITH_MAIL));
 
     public static final List<Section> ALL =
             List.of(

@@ -1,5 +1,6 @@
 package io.culver.node.attention;
 
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 
 import io.culver.storage.catalogue.Bound;
@@ -16,7 +17,7 @@ public final class AttentionSections {
                     "`latest`",
                     "the latest suspicious logins; `DOMAIN` is empty for all domains",
                     Bound.readByName("1, with 50 alarms"),
-                    Fate.ofDomain(LOCAL, Erasure.WITH_DOMAIN).onRename("old name"));
+                    Fate.ofDomain(LOCAL, SKIPPED, Erasure.WITH_DOMAIN).onRename("old name"));
 
     public static final List<Section> ALL = List.of(ALARMS);
 

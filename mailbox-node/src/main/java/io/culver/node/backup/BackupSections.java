@@ -1,6 +1,8 @@
 package io.culver.node.backup;
 
+import static io.culver.storage.catalogue.Fate.Hold.RETAINED;
 import static io.culver.storage.catalogue.Fate.Pack.STAYS;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 
 import io.culver.storage.catalogue.Bound;
@@ -17,7 +19,8 @@ public final class BackupSections {
                     Section.ACCOUNT_ID,
                     "where its log ended in the backup",
                     Bound.readByName("N / 4,096; the next restore uses them again"),
-                    Fate.ofAccount(LOCAL, STAYS, Erasure.WITH_LOG).inNewLife("written"));
+                    Fate.ofAccount(LOCAL, STAYS, RETAINED, SKIPPED, Erasure.WITH_LOG)
+                            .inNewLife("written"));
 
     public static final List<Section> ALL = List.of(RESTORED);
 

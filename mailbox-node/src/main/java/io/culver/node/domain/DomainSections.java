@@ -1,5 +1,7 @@
 package io.culver.node.domain;
 
+import static io.culver.storage.catalogue.Fate.Rescue.AS_SETTING;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 
 import io.culver.storage.catalogue.Bound;
@@ -10,13 +12,13 @@ import java.util.List;
 
 /** What the registry stores for the look and the audit of domains. */
 public final class DomainSections {
-    static final Section BRAND =
+    public static final Section BRAND =
             new Section(
                     "domain-brand @DOMAIN",
                     "`brand`, `logo`",
                     "the look and the logo",
                     Bound.readByName("2"),
-                    Fate.ofDomain(SHIPPED, Erasure.WITH_DOMAIN));
+                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.WITH_DOMAIN));
 
     static final Section AUDIT =
             new Section(
@@ -24,7 +26,7 @@ public final class DomainSections {
                     "page",
                     "the journal of what administrators have changed in 90 days",
                     new Bound("401, as a ring", "a 25th of the lines that have expired"),
-                    Fate.ofDomain(SHIPPED, Erasure.WITH_DOMAIN).onRename("old name"));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.WITH_DOMAIN).onRename("old name"));
 
     public static final List<Section> ALL = List.of(BRAND, AUDIT);
 

@@ -1,5 +1,7 @@
 package io.culver.node.figures;
 
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
+
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
@@ -14,7 +16,7 @@ public final class FigureSections {
                     "`day`",
                     "the figures of 48 hours, and the last report of each node",
                     Bound.readByName("1"),
-                    Fate.ofInstallation(Fate.Standby.LOCAL, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(Fate.Standby.LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 
     static final Section SLICES =
             new Section(
@@ -22,7 +24,7 @@ public final class FigureSections {
                     "slice",
                     "the number of accounts, and the size of their mail",
                     new Bound("1,024", "none"),
-                    Fate.ofInstallation(Fate.Standby.LOCAL, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(Fate.Standby.LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 
     public static final List<Section> ALL = List.of(DAY, SLICES);
 

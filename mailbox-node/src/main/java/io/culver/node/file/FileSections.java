@@ -1,6 +1,8 @@
 package io.culver.node.file;
 
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
 import static io.culver.storage.catalogue.Fate.Pack.DROPPED;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 
 import io.culver.storage.catalogue.Bound;
@@ -18,7 +20,7 @@ public final class FileSections {
                     "as in `file/HASH`",
                     new Bound(
                             "those written beside a node of 0.3", "the same; no upload reads them"),
-                    Fate.ofInstallation(LOCAL, Erasure.byTopic("after two days"))
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("after two days"))
                             .onRename("old name"));
 
     static final Section FILES =
@@ -29,7 +31,7 @@ public final class FileSections {
                     new Bound(
                             "a 1,024th of the files of two days",
                             "below 1,000 up to 100,000 files a day"),
-                    Fate.ofInstallation(LOCAL, Erasure.byTopic("after two days"))
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("after two days"))
                             .onRename("old name"));
 
     static final Section OWNED =
@@ -38,7 +40,7 @@ public final class FileSections {
                     "`list`",
                     "the names of the caller's rows of files",
                     Bound.readByName("1, with up to 100 names"),
-                    Fate.ofInstallation(LOCAL, Erasure.byTopic("with the last file")));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("with the last file")));
 
     static final Section UPLOADS =
             new Section(
@@ -46,7 +48,7 @@ public final class FileSections {
                     Section.ACCOUNT_ID,
                     "uploads by JMAP that are in no mailbox",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(LOCAL, DROPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
     public static final List<Section> ALL = List.of(EARLIER_FILES, FILES, OWNED, UPLOADS);
 

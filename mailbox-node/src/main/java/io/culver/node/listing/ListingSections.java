@@ -1,7 +1,10 @@
 package io.culver.node.listing;
 
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
 import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
 import static io.culver.storage.catalogue.Fate.Pack.REBUILT;
+import static io.culver.storage.catalogue.Fate.Rescue.AS_SETTING;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 
 import io.culver.storage.catalogue.Bound;
@@ -12,13 +15,13 @@ import java.util.List;
 
 /** What the registry stores for people's names. */
 public final class ListingSections {
-    static final Section PERSON =
+    public static final Section PERSON =
             new Section(
                     "person-XYZ",
                     Section.ACCOUNT_ID,
                     "the person's name",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(SHIPPED, CARRIED, IGNORED, AS_SETTING, Erasure.WITH_MAIL));
 
     static final Section PEOPLE =
             new Section(
@@ -28,7 +31,12 @@ public final class ListingSections {
                     new Bound(
                             "an eighth of the words in people's names that begin with two letters",
                             "former names"),
-                    Fate.ofAccount(SHIPPED, REBUILT, Erasure.byTopic("at the deletion"))
+                    Fate.ofAccount(
+                                    SHIPPED,
+                                    REBUILT,
+                                    IGNORED,
+                                    SKIPPED,
+                                    Erasure.byTopic("at the deletion"))
                             .onRename("rewritten"));
 
     static final Section PEOPLE_OF =
@@ -39,7 +47,12 @@ public final class ListingSections {
                     new Bound(
                             "an eighth of the words in the names of the domain's people",
                             "former names"),
-                    Fate.ofAccount(SHIPPED, REBUILT, Erasure.byTopic("at the deletion"))
+                    Fate.ofAccount(
+                                    SHIPPED,
+                                    REBUILT,
+                                    IGNORED,
+                                    SKIPPED,
+                                    Erasure.byTopic("at the deletion"))
                             .onRename("rewritten"));
 
     public static final List<Section> ALL = List.of(PERSON, PEOPLE, PEOPLE_OF);

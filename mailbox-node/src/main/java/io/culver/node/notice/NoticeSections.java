@@ -1,6 +1,8 @@
 package io.culver.node.notice;
 
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
 import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 
 import io.culver.storage.catalogue.Bound;
@@ -17,7 +19,7 @@ public final class NoticeSections {
                     Section.ACCOUNT_ID,
                     "the time of the last notice of a loss",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(LOCAL, CARRIED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(LOCAL, CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
     public static final List<Section> ALL = List.of(NOTICE);
 

@@ -1,6 +1,9 @@
 package io.culver.node.past;
 
+import static io.culver.storage.catalogue.Fate.Hold.EXPORTED;
+import static io.culver.storage.catalogue.Fate.Hold.RETAINED;
 import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 
 import io.culver.storage.catalogue.Bound;
@@ -18,7 +21,7 @@ public final class PastSections {
                     Section.ACCOUNT_ID,
                     "the records of mail that never arrived",
                     new Bound("N / 1,024", "accounts whose last day has expired"),
-                    Fate.ofAccount(LOCAL, CARRIED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(LOCAL, CARRIED, RETAINED, SKIPPED, Erasure.WITH_MAIL));
 
     static final Section UNDELIVERED =
             new Section(
@@ -26,7 +29,7 @@ public final class PastSections {
                     "day",
                     "the records of mail that never arrived",
                     new Bound("one for each day of the retention, at most 367", "one a day"),
-                    Fate.ofAccount(LOCAL, CARRIED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(LOCAL, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL));
 
     public static final List<Section> ALL = List.of(WITH_UNDELIVERED, UNDELIVERED);
 

@@ -1,6 +1,8 @@
 package io.culver.node.task;
 
+import static io.culver.storage.catalogue.Fate.Hold.RETAINED;
 import static io.culver.storage.catalogue.Fate.Pack.DROPPED;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 
 import io.culver.storage.catalogue.Bound;
@@ -17,7 +19,7 @@ public final class TaskSections {
                     "`queue`",
                     "the last number, and the tasks that wait or run, with their nodes",
                     new Bound("1, with up to 500 tasks", "none"),
-                    Fate.ofInstallation(LOCAL, Erasure.byTopic("when the task ends")));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("when the task ends")));
 
     static final Section TASKS =
             new Section(
@@ -25,7 +27,7 @@ public final class TaskSections {
                     "1,000 minus the rest of its number",
                     "arguments, caller, progress, result; `NUMBER` is its number divided by 1,000",
                     new Bound("1,000", "1,000"),
-                    Fate.ofInstallation(LOCAL, Erasure.byTopic("after seven days at most"))
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("after seven days at most"))
                             .onRename("old name"));
 
     static final Section USER_QUEUES =
@@ -34,7 +36,7 @@ public final class TaskSections {
                     "`queue`",
                     "the user's tasks that wait or run",
                     Bound.readByName("1, with up to 5 tasks"),
-                    Fate.ofAccount(LOCAL, DROPPED, Erasure.WITH_LOG));
+                    Fate.ofAccount(LOCAL, DROPPED, RETAINED, SKIPPED, Erasure.WITH_LOG));
 
     static final Section NODES =
             new Section(
@@ -42,7 +44,7 @@ public final class TaskSections {
                     "a node with tasks",
                     "a count that it raises every 10 seconds",
                     new Bound("the nodes with tasks", "one for each process that had tasks"),
-                    Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 
     public static final List<Section> ALL = List.of(QUEUE, TASKS, USER_QUEUES, NODES);
 

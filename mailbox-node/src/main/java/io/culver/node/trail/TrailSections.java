@@ -1,6 +1,8 @@
 package io.culver.node.trail;
 
+import static io.culver.storage.catalogue.Fate.Hold.EXPORTED;
 import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 
 import io.culver.storage.catalogue.Bound;
@@ -18,7 +20,7 @@ public final class TrailSections {
                     "day, the latest first",
                     "the history of access",
                     new Bound("92", "one a day"),
-                    Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(SHIPPED, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL));
 
     /** Only nodes of 0.4 add lines here. They cannot read other kinds, and keep only 50 lines. */
     static final Section OF_0_4 =
@@ -27,7 +29,7 @@ public final class TrailSections {
                     Section.ACCOUNT_ID,
                     "the history of access that 0.4 wrote",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(SHIPPED, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL));
 
     public static final List<Section> ALL = List.of(DAYS, OF_0_4);
 

@@ -1,6 +1,8 @@
 package io.culver.node.transfer;
 
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
 import static io.culver.storage.catalogue.Fate.Pack.DROPPED;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 
 import io.culver.node.transfer.move.MoveSections;
@@ -20,7 +22,8 @@ public final class TransferSections {
                     new Bound(
                             "those written beside a node of 0.3",
                             "the same; only `account open --all` reads them"),
-                    Fate.ofAccount(LOCAL, DROPPED, Erasure.WITH_MAIL).onRename("old name"));
+                    Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL)
+                            .onRename("old name"));
 
     static final Section SOURCES =
             new Section(
@@ -30,7 +33,8 @@ public final class TransferSections {
                     new Bound(
                             "a 1,024th of the accounts that follow a server",
                             "below 1,000 up to 100,000 openings a day"),
-                    Fate.ofAccount(LOCAL, DROPPED, Erasure.WITH_MAIL).onRename("old name"));
+                    Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL)
+                            .onRename("old name"));
 
     public static final List<Section> ALL =
             List.of(EARLIER_SOURCES, SOURCES, MoveSections.ARRIVING);

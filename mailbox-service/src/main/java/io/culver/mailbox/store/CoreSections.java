@@ -1,6 +1,10 @@
 package io.culver.mailbox.store;
 
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
+import static io.culver.storage.catalogue.Fate.Hold.RETAINED;
 import static io.culver.storage.catalogue.Fate.Pack.STAYS;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
+import static io.culver.storage.catalogue.Fate.Rescue.WITH_ACCOUNT;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 
@@ -18,7 +22,7 @@ public final class CoreSections {
                     "a fact",
                     "whether it is a copy, and sweeps; its last backup and restore; which indexes are complete",
                     Bound.readByName("8"),
-                    Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 
     public static final Section MOVED =
             new Section(
@@ -26,7 +30,7 @@ public final class CoreSections {
                     Section.ACCOUNT_ID,
                     "none: the account had been moved away when it was deleted",
                     Bound.readByName("N / 4,096 at most"),
-                    Fate.ofAccount(SHIPPED, STAYS, Erasure.WITH_MAIL));
+                    Fate.ofAccount(SHIPPED, STAYS, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
     /** Nothing of an account is deleted while it has this row, whatever the row says. */
     public static final Section HOLD =
@@ -38,6 +42,8 @@ public final class CoreSections {
                     Fate.ofAccount(
                             SHIPPED,
                             Fate.Pack.REBUILT,
+                            RETAINED,
+                            WITH_ACCOUNT,
                             Erasure.byTopic("when its last hold has ended")));
 
     /** Has the same effect as {@link #HOLD}, and the primary cannot delete it. */
@@ -47,7 +53,12 @@ public final class CoreSections {
                     Section.ACCOUNT_ID,
                     "how long a standby still obeys a released hold",
                     new Bound("N / 4,096 at most", "the holds that have ended"),
-                    Fate.ofAccount(LOCAL, STAYS, Erasure.byTopic("when its last hold has ended")));
+                    Fate.ofAccount(
+                            LOCAL,
+                            STAYS,
+                            RETAINED,
+                            SKIPPED,
+                            Erasure.byTopic("when its last hold has ended")));
 
     public static final List<Section> ALL = List.of(STORE, MOVED, HOLD, LINGERING_HOLD);
 

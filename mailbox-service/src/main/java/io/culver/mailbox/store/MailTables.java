@@ -1,8 +1,13 @@
 package io.culver.mailbox.store;
 
+import static io.culver.storage.catalogue.Fate.Hold.EXPORTED;
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
+import static io.culver.storage.catalogue.Fate.Hold.RETAINED;
 import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
 import static io.culver.storage.catalogue.Fate.Pack.REBUILT;
 import static io.culver.storage.catalogue.Fate.Pack.STAYS;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
+import static io.culver.storage.catalogue.Fate.Rescue.WITH_ACCOUNT;
 import static io.culver.storage.catalogue.Fate.Standby.DERIVED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
@@ -23,7 +28,12 @@ public final class MailTables {
                             new Bound(
                                     "5,600 entries; checkpoints trim them",
                                     "one range below the floor, where no read begins"),
-                            Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_LOG)
+                            Fate.ofAccount(
+                                            SHIPPED,
+                                            CARRIED,
+                                            EXPORTED,
+                                            WITH_ACCOUNT,
+                                            Erasure.WITH_LOG)
                                     .inNewLife("skips numbers")),
                     new StoredTable(
                             "account_object",
@@ -31,66 +41,79 @@ public final class MailTables {
                             new Bound(
                                     "a sixteenth of an account's checkpoints and archives",
                                     "the objects that its checkpoints have replaced"),
-                            Fate.ofAccount(DERIVED, CARRIED, Erasure.WITH_LOG)
+                            Fate.ofAccount(DERIVED, CARRIED, RETAINED, SKIPPED, Erasure.WITH_LOG)
                                     .inNewLife("new checkpoint")),
                     new StoredTable(
                             "message_meta",
                             List.of("META", "OVERVIEW"),
                             new Bound("256 messages", "256"),
-                            Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL)
+                            Fate.ofAccount(
+                                            SHIPPED,
+                                            CARRIED,
+                                            EXPORTED,
+                                            WITH_ACCOUNT,
+                                            Erasure.WITH_MAIL)
                                     .inNewLife("skips ids")),
                     new StoredTable(
                             "slim_meta",
                             List.of(),
                             new Bound("256 messages", "256"),
-                            Fate.ofAccount(DERIVED, REBUILT, Erasure.WITH_MAIL)
+                            Fate.ofAccount(DERIVED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_MAIL)
                                     .inNewLife("skips ids")),
                     new StoredTable(
                             "sort_keys",
                             List.of("SORT_KEYS"),
                             new Bound("256 messages", "256"),
-                            Fate.ofAccount(DERIVED, REBUILT, Erasure.WITH_MAIL)
+                            Fate.ofAccount(DERIVED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_MAIL)
                                     .inNewLife("skips ids")),
                     new StoredTable(
                             "blob_chunk",
                             List.of("CHUNK"),
                             new Bound("64 chunks", "64"),
-                            Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL)),
+                            Fate.ofAccount(
+                                    SHIPPED, CARRIED, EXPORTED, WITH_ACCOUNT, Erasure.WITH_MAIL)),
                     new StoredTable(
                             "thread_link",
                             List.of("THREAD_LINK"),
                             Bound.readByName("262,144 slots"),
-                            Fate.ofAccount(DERIVED, REBUILT, Erasure.WITH_LOG)),
+                            Fate.ofAccount(DERIVED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_LOG)),
                     new StoredTable(
                             "index_manifest",
                             List.of("INDEX"),
                             new Bound("1", "1"),
-                            Fate.ofAccount(DERIVED, REBUILT, Erasure.byTopic("at the deletion"))),
+                            Fate.ofAccount(
+                                    DERIVED,
+                                    REBUILT,
+                                    IGNORED,
+                                    SKIPPED,
+                                    Erasure.byTopic("at the deletion"))),
                     new StoredTable(
                             "parcel",
                             List.of("PARCEL"),
                             new Bound(
                                     "the labels of one account",
                                     "its labels whose mail has expired"),
-                            Fate.ofAccount(DERIVED, REBUILT, Erasure.WITH_LOG)),
+                            Fate.ofAccount(DERIVED, REBUILT, RETAINED, SKIPPED, Erasure.WITH_LOG)),
                     new StoredTable(
                             "uidl",
                             List.of("UIDL"),
                             new Bound(
                                     "a page for 512 UIDs of one INBOX",
                                     "none until the pages are deleted together"),
-                            Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_LOG)
+                            Fate.ofAccount(SHIPPED, CARRIED, RETAINED, SKIPPED, Erasure.WITH_LOG)
                                     .inNewLife("extended")),
                     new StoredTable(
                             "retention",
                             List.of("RETENTION"),
                             new Bound("1", "1"),
-                            Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_LOG)),
+                            Fate.ofAccount(
+                                    SHIPPED, CARRIED, RETAINED, WITH_ACCOUNT, Erasure.WITH_LOG)),
                     new StoredTable(
                             "expiry",
                             List.of("EXPIRY"),
                             new Bound("1", "1"),
-                            Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_LOG)),
+                            Fate.ofAccount(
+                                    SHIPPED, CARRIED, RETAINED, WITH_ACCOUNT, Erasure.WITH_LOG)),
                     new StoredTable(
                             "log_position",
                             List.of("LOG_POSITION"),
@@ -98,22 +121,26 @@ public final class MailTables {
                                     "a 1,024th of the accounts that the spam filter, a standby or a receiver of 0.3 awaits",
                                     "about 64; then merged"),
                             Fate.ofAccount(
-                                    SHIPPED, STAYS, Erasure.byTopic("when it is next served"))),
+                                    SHIPPED,
+                                    STAYS,
+                                    IGNORED,
+                                    SKIPPED,
+                                    Erasure.byTopic("when it is next served"))),
                     new StoredTable(
                             "event_position",
                             List.of("EVENT_POSITION"),
                             new Bound("1", "1, for three hours"),
-                            Fate.ofAccount(SHIPPED, STAYS, Erasure.WITH_LOG)),
+                            Fate.ofAccount(SHIPPED, STAYS, RETAINED, SKIPPED, Erasure.WITH_LOG)),
                     new StoredTable(
                             "home",
                             List.of(),
                             new Bound("1", "none"),
-                            Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY)),
+                            Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY)),
                     new StoredTable(
                             "schema_version",
                             List.of(),
                             new Bound("1", "1"),
-                            Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY)));
+                            Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY)));
 
     private MailTables() {}
 }

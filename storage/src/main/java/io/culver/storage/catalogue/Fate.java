@@ -7,7 +7,14 @@ package io.culver.storage.catalogue;
  * @param newLife what a restore or a resynchronization does to them, in words. ADR 0067
  */
 public record Fate(
-        Holder holder, Standby standby, Pack pack, Erasure erasure, String rename, String newLife) {
+        Holder holder,
+        Standby standby,
+        Pack pack,
+        Erasure erasure,
+        Hold hold,
+        Rescue rescue,
+        String rename,
+        String newLife) {
     /** For rows that have neither a login name nor a number of a log. */
     public static final String KEPT = "kept";
 
@@ -40,23 +47,54 @@ public record Fate(
         STAYS
     }
 
-    public static Fate ofAccount(Standby standby, Pack pack, Erasure erasure) {
-        return new Fate(Holder.ACCOUNT, standby, pack, erasure, KEPT, KEPT);
+    /** What a legal hold on an account does with its rows. */
+    public enum Hold {
+        /** They neither expire nor are erased, and an export has what they say. */
+        EXPORTED,
+        /** They are not erased while the hold lasts. */
+        RETAINED,
+        /** They go as they would without a hold. */
+        IGNORED
     }
 
-    public static Fate ofDomain(Standby standby, Erasure erasure) {
-        return new Fate(Holder.DOMAIN, standby, Pack.STAYS, erasure, KEPT, KEPT);
+    /** What a rescue does with the changes that a lost primary has made to the rows. */
+    public enum Rescue {
+        /** It compares them together with their account. */
+        WITH_ACCOUNT,
+        /** It compares each row, and repeats or reports the change. */
+        AS_SETTING,
+        /** Nothing: they follow from other rows, or describe the lost site's own work. */
+        SKIPPED
     }
 
-    public static Fate ofInstallation(Standby standby, Erasure erasure) {
-        return new Fate(Holder.INSTALLATION, standby, Pack.STAYS, erasure, KEPT, KEPT);
+    public static Fate ofAccount(
+            Standby standby, Pack pack, Hold hold, Rescue rescue, Erasure erasure) {
+        return new Fate(Holder.ACCOUNT, standby, pack, erasure, hold, rescue, KEPT, KEPT);
+    }
+
+    /** Holds are placed on accounts only. */
+    public static Fate ofDomain(Standby standby, Rescue rescue, Erasure erasure) {
+        return new Fate(
+                Holder.DOMAIN, standby, Pack.STAYS, erasure, Hold.IGNORED, rescue, KEPT, KEPT);
+    }
+
+    public static Fate ofInstallation(Standby standby, Rescue rescue, Erasure erasure) {
+        return new Fate(
+                Holder.INSTALLATION,
+                standby,
+                Pack.STAYS,
+                erasure,
+                Hold.IGNORED,
+                rescue,
+                KEPT,
+                KEPT);
     }
 
     public Fate onRename(String effect) {
-        return new Fate(holder, standby, pack, erasure, effect, newLife);
+        return new Fate(holder, standby, pack, erasure, hold, rescue, effect, newLife);
     }
 
     public Fate inNewLife(String effect) {
-        return new Fate(holder, standby, pack, erasure, rename, effect);
+        return new Fate(holder, standby, pack, erasure, hold, rescue, rename, effect);
     }
 }

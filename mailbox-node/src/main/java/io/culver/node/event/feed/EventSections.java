@@ -1,5 +1,7 @@
 package io.culver.node.event.feed;
 
+import static io.culver.storage.catalogue.Fate.Rescue.AS_SETTING;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 
@@ -17,7 +19,7 @@ public final class EventSections {
                     "name and domain",
                     "a receiver with positions of its own, as in `receivers.proto`",
                     new Bound("100, added by or beside a node of 0.3", "those that were removed"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`")));
 
     public static final Section RECEIVERS =
             new Section(
@@ -25,7 +27,7 @@ public final class EventSections {
                     "name and domain; `@generation`",
                     "a receiver with shared positions; `DOMAIN` is empty for all domains",
                     new Bound("4", "those that the domain has removed"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`")));
 
     public static final Section DOMAINS =
             new Section(
@@ -33,7 +35,7 @@ public final class EventSections {
                     "domain",
                     "none: it has had a receiver",
                     new Bound("a 32nd of the domains that ever had a receiver", "removed domains"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("by `domain remove`")));
 
     public static final Section COMMON_ERRORS =
             new Section(
@@ -41,7 +43,7 @@ public final class EventSections {
                     "number of a receiver",
                     "its last error",
                     Bound.readByName("104"),
-                    Fate.ofInstallation(LOCAL, Erasure.byTopic("with the receiver")));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("with the receiver")));
 
     public static final Section ERRORS =
             new Section(
@@ -49,7 +51,7 @@ public final class EventSections {
                     "number of a receiver",
                     "its last error",
                     Bound.readByName("4"),
-                    Fate.ofDomain(LOCAL, Erasure.byTopic("with the receiver")));
+                    Fate.ofDomain(LOCAL, SKIPPED, Erasure.byTopic("with the receiver")));
 
     public static final Section JOURNAL =
             new Section(
@@ -57,7 +59,10 @@ public final class EventSections {
                     "page",
                     "the journal of events of accounts and tasks",
                     new Bound("4,001, as a ring", "a 25th of the events that have expired"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("after 30 days, or with the receiver"))
+                    Fate.ofDomain(
+                                    SHIPPED,
+                                    SKIPPED,
+                                    Erasure.byTopic("after 30 days, or with the receiver"))
                             .onRename("old name")
                             .inNewLife("numbers skip"));
 
@@ -67,7 +72,7 @@ public final class EventSections {
                     "fixed",
                     "how far that journal was sent",
                     Bound.readByName("1"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("with the receiver")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the receiver")));
 
     public static final Section JOURNALS =
             new Section(
@@ -77,7 +82,7 @@ public final class EventSections {
                     new Bound(
                             "a quarter of the receivers that chose accounts or tasks",
                             "those that were removed"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("with the receiver")));
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the receiver")));
 
     public static final Section LOSS =
             new Section(
@@ -85,7 +90,8 @@ public final class EventSections {
                     "fixed",
                     "when the store last lost changes, after which journals skip numbers",
                     Bound.readByName("1"),
-                    Fate.ofInstallation(SHIPPED, Erasure.NAMES_NOBODY).inNewLife("written anew"));
+                    Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.NAMES_NOBODY)
+                            .inNewLife("written anew"));
 
     public static final List<Section> ALL =
             List.of(

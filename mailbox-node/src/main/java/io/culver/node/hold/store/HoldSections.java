@@ -1,5 +1,6 @@
 package io.culver.node.hold.store;
 
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 
 import io.culver.storage.catalogue.Bound;
@@ -11,7 +12,7 @@ import java.util.List;
 /** What the registry stores of matters. The holds themselves are the core's. */
 public final class HoldSections {
     private static final Fate WITH_HOLD =
-            Fate.ofInstallation(SHIPPED, Erasure.byTopic("when the legal hold ends"));
+            Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.byTopic("when the legal hold ends"));
 
     static final Section MATTERS =
             new Section(

@@ -1,7 +1,9 @@
 package io.culver.node.jmap.push;
 
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
 import static io.culver.storage.catalogue.Fate.Pack.DROPPED;
 import static io.culver.storage.catalogue.Fate.Pack.STAYS;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 
 import io.culver.storage.catalogue.Bound;
@@ -18,7 +20,8 @@ public final class PushSections {
                     Section.ACCOUNT_ID,
                     "push subscriptions, which work only with this installation's key",
                     new Bound("N / 4,096", "as many at most"),
-                    Fate.ofAccount(LOCAL, DROPPED, Erasure.WITH_MAIL).onRename("rewritten"));
+                    Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL)
+                            .onRename("rewritten"));
 
     static final Section GUESTS =
             new Section(
@@ -26,7 +29,7 @@ public final class PushSections {
                     Section.ACCOUNT_ID,
                     "its guests who have push subscriptions, and until when",
                     new Bound("N / 4,096", "as many at most"),
-                    Fate.ofAccount(LOCAL, STAYS, Erasure.WITH_MAIL));
+                    Fate.ofAccount(LOCAL, STAYS, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
     static final Section KEY =
             new Section(
@@ -34,7 +37,7 @@ public final class PushSections {
                     "`vapid`",
                     "the key pair for Web Push",
                     new Bound("1", "none"),
-                    Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 
     public static final List<Section> ALL = List.of(SUBSCRIPTIONS, GUESTS, KEY);
 

@@ -1,6 +1,9 @@
 package io.culver.node.jmap.send;
 
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
 import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
+import static io.culver.storage.catalogue.Fate.Rescue.AS_SETTING;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 
 import io.culver.storage.catalogue.Bound;
@@ -17,16 +20,21 @@ public final class SendingSections {
                     Section.ACCOUNT_ID,
                     "the count of recipients in the last hour",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(LOCAL, CARRIED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(LOCAL, CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
     /** A standby of 0.4 accepts these sections because they begin with {@code journal-}. */
-    static final Section DELEGATES =
+    public static final Section DELEGATES =
             new Section(
                     "journal-senders-XYZ",
                     Section.ACCOUNT_ID,
                     "rights to send under another account's addresses",
                     Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(Fate.Standby.SHIPPED, Fate.Pack.DROPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(
+                            Fate.Standby.SHIPPED,
+                            Fate.Pack.DROPPED,
+                            IGNORED,
+                            AS_SETTING,
+                            Erasure.WITH_MAIL));
 
     public static final List<Section> ALL = List.of(SENT, DELEGATES);
 

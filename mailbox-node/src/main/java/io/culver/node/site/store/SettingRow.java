@@ -1,8 +1,15 @@
 package io.culver.node.site.store;
 
+import io.culver.accounts.store.AccountSections;
+import io.culver.node.access.AccessSections;
+import io.culver.node.domain.DomainSections;
+import io.culver.node.event.feed.EventSections;
+import io.culver.node.jmap.send.SendingSections;
+import io.culver.node.listing.ListingSections;
 import io.culver.node.site.link.RecordKey;
+import io.culver.storage.catalogue.Section;
+import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -10,28 +17,39 @@ import java.util.stream.Stream;
  * these and from accounts.
  */
 public enum SettingRow {
-    ADMINISTRATOR("administrator"),
-    RECEIVER("receiver|receivers-of @.*"),
-    DOMAIN("domain .*"),
-    BRAND("domain-brand @.*"),
-    SUSPENSION("suspended-domains"),
-    GROUP_ADDRESS("group-addresses @.*"),
-    PERSON("person-..."),
-    SENDERS("journal-senders-..."),
-    DEMANDS("journal-demands-...");
+    ADMINISTRATOR,
+    RECEIVER,
+    DOMAIN,
+    BRAND,
+    SUSPENSION,
+    GROUP_ADDRESS,
+    PERSON,
+    SENDERS,
+    DEMANDS;
 
-    private final Pattern sections;
+    /** Together, they are those that the catalogue lets a rescue compare as settings. */
+    public List<Section> sections() {
+        return switch (this) {
+            case ADMINISTRATOR -> List.of(AccessSections.ADMINISTRATORS);
+            case RECEIVER -> List.of(EventSections.EARLIER_RECEIVERS, EventSections.RECEIVERS);
+            case DOMAIN -> List.of(AccountSections.LEDGER);
+            case BRAND -> List.of(DomainSections.BRAND);
+            case SUSPENSION -> List.of(AccountSections.SUSPENDED);
+            case GROUP_ADDRESS -> List.of(AccountSections.GROUP_ADDRESSES);
+            case PERSON -> List.of(ListingSections.PERSON);
+            case SENDERS -> List.of(SendingSections.DELEGATES);
+            case DEMANDS -> List.of(AccessSections.DEMANDS);
+        };
+    }
 
-    SettingRow(String sections) {
-        this.sections = Pattern.compile(sections);
+    private boolean has(String section) {
+        return sections().stream().anyMatch(it -> it.has(section));
     }
 
     public static Optional<SettingRow> of(RecordKey key) {
         if (key.kind() != RecordKey.Kind.REGISTRY || key.name().equals("@generation")) {
             return Optional.empty();
         }
-        return Stream.of(values())
-                .filter(it -> it.sections.matcher(key.section()).matches())
-                .findAny();
+        return Stream.of(values()).filter(it -> it.has(key.section())).findAny();
     }
 }

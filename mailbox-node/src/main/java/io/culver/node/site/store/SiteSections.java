@@ -1,6 +1,9 @@
 package io.culver.node.site.store;
 
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
+import static io.culver.storage.catalogue.Fate.Hold.RETAINED;
 import static io.culver.storage.catalogue.Fate.Pack.STAYS;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 
@@ -18,7 +21,7 @@ public final class SiteSections {
                     "a fact",
                     "the role; the key of the port; how to call other sites; due rescues",
                     Bound.readByName("5"),
-                    Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 
     static final Section NOTICE =
             new Section(
@@ -26,7 +29,7 @@ public final class SiteSections {
                     "`last`",
                     "a number that rises before nodes must know a new role",
                     Bound.readByName("1"),
-                    Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
     static final Section SUSPENSION =
             new Section(
                     "site-suspension",
@@ -35,7 +38,7 @@ public final class SiteSections {
                     new Bound(
                             "the tokens and keys made during a suspension",
                             "those of the last one"),
-                    Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 
     static final Section PASSES =
             new Section(
@@ -43,7 +46,7 @@ public final class SiteSections {
                     "`heard`, `completeness`, `reinit`",
                     "what the primary has heard; how far the standby is",
                     Bound.readByName("3"),
-                    Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 
     static final Section LEFT_OUT =
             new Section(
@@ -52,7 +55,7 @@ public final class SiteSections {
                     "why the standby lacks it",
                     new Bound(
                             "about 1,000", "a 32nd of the accounts that were left out in ten days"),
-                    Fate.ofInstallation(LOCAL, Erasure.byTopic("in the next pass"))
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("in the next pass"))
                             .onRename("old name"));
 
     static final Section USED =
@@ -61,7 +64,7 @@ public final class SiteSections {
                     Section.ACCOUNT_ID,
                     "where its log ended at its first use after a forced promotion",
                     Bound.readByName("N / 4,096; the next forced promotion uses them again"),
-                    Fate.ofAccount(LOCAL, STAYS, Erasure.leaves("the id")));
+                    Fate.ofAccount(LOCAL, STAYS, IGNORED, SKIPPED, Erasure.leaves("the id")));
 
     static final Section RESCUED =
             new Section(
@@ -69,7 +72,7 @@ public final class SiteSections {
                     Section.ACCOUNT_ID,
                     "up to where the other site has rescued its log",
                     Bound.readByName("N / 4,096 at most"),
-                    Fate.ofAccount(LOCAL, STAYS, Erasure.WITH_LOG));
+                    Fate.ofAccount(LOCAL, STAYS, RETAINED, SKIPPED, Erasure.WITH_LOG));
 
     static final Section LATER =
             new Section(
@@ -77,7 +80,7 @@ public final class SiteSections {
                     "a part, such as the password",
                     "the term of a change while a rescue was due; other records have derived ids",
                     new Bound("the names, groups and credentials that were changed then", "none"),
-                    Fate.ofAccount(SHIPPED, STAYS, Erasure.WITH_LOG));
+                    Fate.ofAccount(SHIPPED, STAYS, RETAINED, SKIPPED, Erasure.WITH_LOG));
 
     public static final Section RESCUE =
             new Section(
@@ -85,7 +88,7 @@ public final class SiteSections {
                     "`rescue`",
                     "where an interrupted rescue resumes",
                     Bound.readByName("1"),
-                    Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 
     static final Section CHANGED_KEYS =
             new Section(
@@ -93,7 +96,7 @@ public final class SiteSections {
                     "id of a record",
                     "the key of a changed record that waits for the standby",
                     Bound.readByName("a 4,096th of those records"),
-                    Fate.ofInstallation(LOCAL, Erasure.byTopic("in the next pass")));
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("in the next pass")));
 
     public static final List<Section> ALL =
             List.of(

@@ -1,5 +1,8 @@
 package io.culver.node.transfer.move;
 
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
+
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
@@ -13,7 +16,12 @@ public final class MoveSections {
                     Section.ACCOUNT_ID,
                     "the legal holds of an unfinished arrival",
                     Bound.readByName("few"),
-                    Fate.ofAccount(Fate.Standby.LOCAL, Fate.Pack.STAYS, Erasure.WITH_MAIL));
+                    Fate.ofAccount(
+                            Fate.Standby.LOCAL,
+                            Fate.Pack.STAYS,
+                            IGNORED,
+                            SKIPPED,
+                            Erasure.WITH_MAIL));
 
     private MoveSections() {}
 }
