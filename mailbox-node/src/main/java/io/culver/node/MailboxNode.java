@@ -233,7 +233,8 @@ public final class MailboxNode implements AutoCloseable {
         dispatcher.checkBy(sites::check);
         dispatcher.checkBy(backups::check);
         TOPICS.forEach(it -> it.addTo(this));
-        core.accounts().accounts().deletion().add(new TopicEraser(topics, declaredRows()));
+        var eraser = new TopicEraser(topics, declaredRows(), core.mail().owners().guard());
+        core.accounts().accounts().deletion().add(eraser);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.culver.node;
 
 import io.culver.accounts.directory.AccountDeletion;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.model.AccountId;
 import io.culver.node.api.Topic;
 import io.culver.node.record.DeclaredRows;
@@ -12,11 +13,16 @@ import java.util.List;
  * Erases an account in all topics. They go first, as the declared rows tell them what else there
  * is.
  */
-record TopicEraser(List<Topic> topics, DeclaredRows rows) implements AccountDeletion.Eraser {
+record TopicEraser(List<Topic> topics, DeclaredRows rows, DeletionGuard guard)
+        implements AccountDeletion.Eraser {
     @Override
     public void erase(DirectoryEntry account) {
         topics.forEach(it -> it.erase(account));
-        rows.erase(account.account(), Erasure.WITH_MAIL);
+        if (guard.keeps(account.account())) {
+            rows.eraseUnderHold(account.account());
+        } else {
+            rows.erase(account.account(), Erasure.WITH_MAIL);
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.culver.node.past;
 
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
 import io.culver.model.Undelivered;
@@ -35,6 +36,12 @@ public record UndeliveredMail(
     static final int OF_DAY = 100;
 
     static final int OF_SENDER = 10;
+
+    /**
+     * Before the name of an expired day that a legal hold keeps. It sorts before all that is shown,
+     * whatever the retention.
+     */
+    private static final String HELD = "0-";
 
     /** Also with a longer retention. */
     private static final Duration LONGEST = Duration.ofDays(366);
@@ -144,6 +151,12 @@ public record UndeliveredMail(
                 .toList();
     }
 
+    /** All that is stored, also beyond the retention. Oldest first. */
+    public static Stream<Attempt> stored(Registry registry, AccountId account) {
+        return new Table<>(registry, PastSections.UNDELIVERED.of(account), Day.class)
+                .stream().flatMap(it -> it.getValue().messages.stream());
+    }
+
     private Instant since(AccountId account) {
         return clock.instant().minus(Collections.min(List.of(LONGEST, retention.apply(account))));
     }
@@ -166,12 +179,16 @@ public record UndeliveredMail(
         var account = new AccountId(UUID.fromString(key));
         String firstKept = day(since(account));
         Table<Day> days = days(account);
-        for (var oldest = days.list("", 1);
+        boolean isHeld = new DeletionGuard(registry).keeps(account);
+        for (var oldest = days.list(isHeld ? HELD + "~" : "", 1);
                 !oldest.isEmpty() && oldest.getFirst().getKey().compareTo(firstKept) < 0;
                 oldest = days.list(oldest.getFirst().getKey(), 1)) {
+            if (isHeld) {
+                var _ = days.add(HELD + oldest.getFirst().getKey(), oldest.getFirst().getValue());
+            }
             days.delete(oldest.getFirst().getKey());
         }
-        Predicate<Listed> hasKeptDay = listed -> listed.lastDay.compareTo(firstKept) >= 0;
+        Predicate<Listed> hasKeptDay = listed -> isHeld || listed.lastDay.compareTo(firstKept) >= 0;
         var _ = accounts.update(key, row -> row.filter(hasKeptDay));
     }
 

@@ -87,6 +87,15 @@ public record DeclaredRows(Registry registry, Catalogue catalogue) {
         }
     }
 
+    /** Instead of the first step under legal hold: leaves the rows that a hold keeps. */
+    public void eraseUnderHold(AccountId account) {
+        for (Section section :
+                sections(it ->
+                        it.erasure().equals(Erasure.WITH_MAIL) && it.hold() == Fate.Hold.IGNORED)) {
+            of(account, section).forEach(this::delete);
+        }
+    }
+
     /** Deletes the rows that go with a domain. Can be repeated. */
     public void erase(DomainName domain) {
         for (Section section : catalogue.sections()) {

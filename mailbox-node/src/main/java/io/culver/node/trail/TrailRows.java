@@ -3,6 +3,7 @@ package io.culver.node.trail;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -22,6 +23,7 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The stored history: one row for each account and day in UTC, and the row that 0.4 wrote.
@@ -128,6 +130,9 @@ public final class TrailRows {
                         withEarlier.add(new AccountId(UUID.fromString(row.name())));
                     }
                 });
+        var guard = new DeletionGuard(registry);
+        oldDays.removeIf(it -> guard.keeps(accountOf(it)));
+        withEarlier.removeIf(guard::keeps);
         for (Registry.Row row : oldDays) {
             pause.run();
             var _ = registry.delete(row);
@@ -140,6 +145,24 @@ public final class TrailRows {
                                 .update(account.toString(), row -> row.flatMap(this::withoutOld));
             }
         }
+    }
+
+    private static AccountId accountOf(Registry.Row day) {
+        return new AccountId(
+                UUID.fromString(day.section().substring(day.section().indexOf(' ') + 1)));
+    }
+
+    /** The stored lines that could be seen at a time or later, newest first. For a legal hold. */
+    public static Stream<TrailLine> shownSince(Instant time, Registry registry, AccountId account) {
+        var days = new Table<>(registry, TrailSections.DAYS.of(account), Day.class);
+        var earlier =
+                new Table<>(registry, TrailSections.OF_0_4.of(account), AccessTrail.Steps.class);
+        return Stream.concat(
+                        days.stream().flatMap(it -> it.getValue().lines().stream()),
+                        earlier.findIfSound(account.toString()).stream()
+                                .flatMap(it -> it.changes().stream())
+                                .map(TrailLine::from))
+                .filter(it -> it.last().plus(Duration.ofDays(TrailLimits.DAYS)).isAfter(time));
     }
 
     private Optional<AccessTrail.Steps> withoutOld(AccessTrail.Steps row) {

@@ -7,12 +7,16 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.PastLogins;
+import io.culver.node.api.PrivateText;
 import io.culver.node.hold.Custodian;
 import io.culver.node.hold.store.Hold;
+import io.culver.node.past.UndeliveredMail;
+import io.culver.node.trail.TrailRows;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Adds one account to a dossier. */
 record AccountScan(
@@ -68,8 +72,57 @@ record AccountScan(
                         past.history(it -> out.accept(names.line(it)));
                     });
         }
+        addUndelivered(from);
+        if (order.isExport()) {
+            addAccess(from, names);
+        }
         if (past.isDamaged()) {
             addGap(Gap.Reason.LOG_DAMAGED);
+        }
+    }
+
+    /**
+     * Words cannot be compared with mail that is gone, so with them its subjects are beyond the
+     * approval.
+     */
+    private void addUndelivered(Instant from) {
+        List<byte[]> lines =
+                UndeliveredMail.stored(sources.registry(), custodian.id())
+                        .filter(it ->
+                                !it.time().isBefore(from) && order.query().includes(it.time()))
+                        .map(AccountScan::undeliveredLine)
+                        .toList();
+        if (!lines.isEmpty()) {
+            addGap(Gap.Reason.NOT_STORED);
+        }
+        if (order.isExport() && !order.query().hasWords()) {
+            addIfAny("undelivered.csv", "time,reason,from,subject,message_id", lines);
+        }
+    }
+
+    private static byte[] undeliveredLine(UndeliveredMail.Attempt it) {
+        return Csv.line(
+                it.time(),
+                it.reason(),
+                it.from().map(PrivateText::value),
+                it.subject().map(PrivateText::value),
+                it.messageId().map(PrivateText::value));
+    }
+
+    private void addAccess(Instant from, Attribution names) {
+        addIfAny(
+                "access.csv",
+                Attribution.ACCESS,
+                TrailRows.shownSince(from, sources.registry(), custodian.id())
+                        .map(names::accessLine)
+                        .toList());
+    }
+
+    private void addIfAny(String file, String header, List<byte[]> lines) {
+        if (!lines.isEmpty()) {
+            dossier.addFile(
+                    Dossier.directory(custodian) + "/" + file,
+                    Stream.concat(Stream.of(Csv.header(header)), lines.stream())::forEach);
         }
     }
 

@@ -9,6 +9,7 @@ import io.culver.node.api.Caller;
 import io.culver.node.api.TextForms;
 import io.culver.node.past.ChangeAuthor;
 import io.culver.node.past.history.AccountHistory;
+import io.culver.node.trail.TrailLine;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 record Attribution(Caller officer, Access access, AccountId account) {
     static final String HISTORY =
             "time,change,kind,folders,messages,detail,by,name,session,credential,address,program";
+    static final String ACCESS = "first,last,count,kind,detail,by,name,address";
 
     /** A line of CSV with the columns of {@link #HISTORY}. */
     byte[] line(AccountHistory.Line it) {
@@ -60,5 +62,22 @@ record Attribution(Caller officer, Access access, AccountId account) {
             return Access.HIDDEN + " " + it.entry().rights();
         }
         return line.detail();
+    }
+
+    byte[] accessLine(TrailLine it) {
+        Optional<String> name =
+                it.by()
+                        .name()
+                        .map(user -> access.has(officer, user) ? user : Access.HIDDEN)
+                        .map(LoginName::value);
+        return Csv.line(
+                it.first(),
+                it.last(),
+                it.count(),
+                it.event().kind(),
+                it.event().detail(),
+                it.by().role(),
+                name,
+                it.by().address());
     }
 }

@@ -17,6 +17,7 @@ public record Gap(LoginName custodian, Optional<EmailId> email, Reason reason) {
         DOCUMENTS("attached documents or encrypted parts were not searched"),
         TOO_LONG("only the beginning of its header or text was searched"),
         SWEPT("deleted and swept before the hold"),
+        NOT_STORED("mail was forwarded, discarded or refused without a copy"),
         LOG_DAMAGED(
                 "the account's log is damaged: history, folders, dates and messages may be missing"),
         LOG_MISSING("the store lacks this account"),

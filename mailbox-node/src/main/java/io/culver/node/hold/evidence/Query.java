@@ -143,4 +143,9 @@ public record Query(
         }
         return values.isEmpty();
     }
+
+    /** Whether it chooses messages by more than their account and time. */
+    boolean hasWords() {
+        return needsHeader() || !text.isEmpty();
+    }
 }

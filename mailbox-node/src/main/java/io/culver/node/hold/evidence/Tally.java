@@ -61,7 +61,7 @@ final class Tally {
                     unreadable++;
             case DOCUMENTS, TOO_LONG -> unsearched++;
             case SWEPT -> swept++;
-            case MOVED -> {}
+            case MOVED, NOT_STORED -> {}
         }
         if (gap.reason() != Gap.Reason.SWEPT && gaps.size() < EvidenceLimits.SHOWN) {
             gaps.add(gap);
