@@ -11,6 +11,8 @@
 @import io.culver.node.login.ShowDemands
 @import io.culver.node.login.ShowSecondFactor
 @import io.culver.node.mailbox.ChangeSender
+@import io.culver.http.console.page.Revocable
+@import io.culver.node.mailbox.KeyedRight
 @import io.culver.node.mailbox.Share
 @import io.culver.node.mailbox.ShareMailbox
 @import io.culver.node.past.Consent
@@ -30,6 +32,7 @@
 @param List<Devices.Entry> devices
 @param List<Share> shares = List.of()
 @param List<LoginName> senders = List.of()
+@param List<KeyedRight> keyed = List.of()
 @param Consent consent = null
 @param ShowDemands.Shown demands = null
 @param ListRules.Listed filters = null
@@ -76,6 +79,10 @@
                         v.action("/safety/stop-script"), null, v.may(DeactivateScript.class), "safety.stop-script")
                 @endif
             @endif
+            @for(var it : keyed)
+                !{var right = Revocable.keyed(v, it);}
+                @template.part.removable(v, right.text(), v.action("/safety/revoke-key", "key", it.key()), null, right.isAllowed())
+            @endfor
             @for(var it : senders)
                 @template.part.removable(v, t.say("sharing.sender", it),
                     v.action("/safety/remove-sender", "sender", it), it.value(), v.may(ChangeSender.class))

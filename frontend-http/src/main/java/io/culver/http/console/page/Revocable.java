@@ -172,13 +172,13 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
                 visit.may(ShareMailbox.class));
     }
 
-    private static boolean hasKey(Share share, ListShares.Listed listed) {
+    static boolean hasKey(Share share, ListShares.Listed listed) {
         return (share.anyone() || share.with().value().endsWith(Access.HIDDEN.value()))
                 && listed.keyed().stream()
                         .anyMatch(it -> it.mailbox().equals(Optional.of(share.mailbox())));
     }
 
-    private static Revocable keyed(Visit visit, KeyedRight right) {
+    public static Revocable keyed(Visit visit, KeyedRight right) {
         Words words = visit.words();
         Content text =
                 right.field()

@@ -18,6 +18,7 @@ import io.culver.node.login.RevokeAppPassword;
 import io.culver.node.login.ShowSecondFactor;
 import io.culver.node.mailbox.Grantee;
 import io.culver.node.mailbox.ListShares;
+import io.culver.node.mailbox.RevokeRight;
 import io.culver.node.mailbox.RightLetters;
 import io.culver.node.mailbox.ShareMailbox;
 import io.culver.node.past.GiveConsent;
@@ -65,6 +66,7 @@ final class SafetyPage {
                                             visit.form().required("grantee", Grantee.class),
                                             new RightLetters(""),
                                             Optional.empty())),
+                    change("revoke-key", SafetyPage::revocation),
                     change("remove-sender", SharingPage::senderRemoval),
                     change("allow", visit -> new GiveConsent(visit.account())),
                     change("withdraw", visit -> new WithdrawConsent(visit.account())));
@@ -108,7 +110,10 @@ final class SafetyPage {
         if (isReadable && visit.may(ListShares.class)) {
             ListShares.Listed shares =
                     visit.run(new ListShares(account, Optional.empty(), Optional.of(Paged.MOST)));
-            values.put("shares", shares.given());
+            values.put(
+                    "shares",
+                    shares.given().stream().filter(it -> !Revocable.hasKey(it, shares)).toList());
+            values.put("keyed", shares.keyed());
             values.put("senders", shares.senders());
             values.put("consent", visit.run(new ShowConsent(account)));
         }
@@ -151,5 +156,9 @@ final class SafetyPage {
                         "secrets",
                         visit.run(new RenewRecoveryCodes(visit.account(), visit.form().proof()))
                                 .codes()));
+    }
+
+    private static RevokeRight revocation(Visit visit) {
+        return new RevokeRight(visit.account(), visit.form().required("key", String.class));
     }
 }
