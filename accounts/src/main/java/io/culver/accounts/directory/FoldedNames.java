@@ -1,6 +1,7 @@
 package io.culver.accounts.directory;
 
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -45,17 +46,29 @@ public final class FoldedNames {
 
     /** Fails with {@code ALREADY_EXISTS} if another account has a twin of the name. */
     static void requireNoTwin(LoginName name, AccountId account, AccountDirectory directory) {
-        for (LoginName twin : twinsOf(name)) {
-            if (directory
-                    .findQuickly(twin)
-                    .filter(it -> !it.account().equals(account))
-                    .isPresent()) {
-                throw new MailException(
-                        MailError.ALREADY_EXISTS,
-                        "Postfix cannot tell "
-                                + name
-                                + " from another account's name, as it turns ß into ss and ς into σ");
-            }
+        if (hasTwin(name, account, directory)) {
+            throw new MailException(
+                    MailError.ALREADY_EXISTS,
+                    "Postfix cannot tell "
+                            + name
+                            + " from another account's name, as it turns ß into ss and ς into σ");
         }
+    }
+
+    /**
+     * The account's names with ß or ς of which another account has a twin. Earlier versions allowed
+     * that.
+     */
+    public static List<LoginName> withTwins(DirectoryEntry entry, AccountDirectory directory) {
+        return entry.names().stream()
+                .filter(it -> it.unicode().value().matches(".*[ßς].*"))
+                .filter(it -> hasTwin(it, entry.account(), directory))
+                .toList();
+    }
+
+    private static boolean hasTwin(LoginName name, AccountId account, AccountDirectory directory) {
+        return twinsOf(name).stream()
+                .flatMap(it -> directory.findQuickly(it).stream())
+                .anyMatch(it -> !it.account().equals(account));
     }
 }

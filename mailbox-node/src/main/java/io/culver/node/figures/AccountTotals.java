@@ -1,14 +1,18 @@
 package io.culver.node.figures;
 
+import io.culver.accounts.directory.FoldedNames;
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.QuotaResource;
 import io.culver.node.api.Table;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +24,11 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class AccountTotals {
     /** Of one slice, or of all. */
-    public record Total(long accounts, long storage) {
+    public record Total(long accounts, long storage, boolean hasTwins) {
+        Total(long accounts, long storage) {
+            this(accounts, storage, false);
+        }
+
         private static final Total NONE = new Total(0, 0);
 
         private Total plus(Total other) {
@@ -66,16 +74,23 @@ public final class AccountTotals {
     void count(DirectorySlice slice, Runnable pause) {
         var accounts = new LongAdder();
         var storage = new LongAdder();
+        var twins = new LongAdder();
         directory.forEach(
                 slice,
                 entry -> {
                     pause.run();
                     accounts.increment();
+                    twins.add(FoldedNames.withTwins(entry, directory).size());
                     storage.add(of(entry.account()).storage);
                 });
         String row = Integer.toString(slice.index());
         var _ = slices.deleteIfDamaged(row);
-        var _ = slices.update(row, _ -> Optional.of(new Total(accounts.sum(), storage.sum())));
+        var _ =
+                slices.update(
+                        row,
+                        _ ->
+                                Optional.of(
+                                        new Total(accounts.sum(), storage.sum(), twins.sum() > 0)));
     }
 
     /** An account that is damaged, or follows another server, counts without its mail. */
@@ -96,5 +111,26 @@ public final class AccountTotals {
             case OPEN -> true;
             case CLOSED, MOVING, FOLLOWING, FROZEN -> false;
         };
+    }
+
+    /**
+     * Names that Postfix takes for another account's. Among many accounts, those of one slice in
+     * which the last count has found some.
+     */
+    List<LoginName> twins() {
+        List<DirectoryEntry> entries = new ArrayList<>();
+        AccountDirectory.Page first = firstPage();
+        if (first.next().isEmpty()) {
+            first.entries().forEach(it -> entries.add(it.entry()));
+        } else {
+            slices.stream()
+                    .filter(it -> it.getValue().hasTwins)
+                    .findFirst()
+                    .map(it -> new DirectorySlice(Integer.parseInt(it.getKey())))
+                    .ifPresent(it -> directory.forEach(it, entries::add));
+        }
+        return entries.stream()
+                .flatMap(it -> FoldedNames.withTwins(it, directory).stream())
+                .toList();
     }
 }

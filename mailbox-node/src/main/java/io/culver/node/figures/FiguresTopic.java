@@ -95,7 +95,10 @@ public final class FiguresTopic implements Topic {
         Instant now = core.node().clock().instant();
         StoredDay day = recorder.read(levels);
         return new ShowFigures.Figures(
-                day.hoursUntil(now), levels.connections().orElseThrow(), day.disks(now));
+                day.hoursUntil(now),
+                levels.connections().orElseThrow(),
+                day.disks(now),
+                totals.twins());
     }
 
     @Override

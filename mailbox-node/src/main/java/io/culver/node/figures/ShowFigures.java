@@ -1,5 +1,6 @@
 package io.culver.node.figures;
 
+import io.culver.model.LoginName;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
 import io.culver.node.api.Description;
@@ -22,7 +23,8 @@ public record ShowFigures() implements Operation<FiguresTopic, ShowFigures.Figur
      * @param hours oldest first; the last one has not ended
      * @param connections the sessions at this moment
      */
-    public record Figures(List<Hour> hours, long connections, List<Disk> disks) {}
+    public record Figures(
+            List<Hour> hours, long connections, List<Disk> disks, List<LoginName> twins) {}
 
     @Override
     public Audit audit() {
@@ -47,6 +49,12 @@ public record ShowFigures() implements Operation<FiguresTopic, ShowFigures.Figur
                     text(it.connections()),
                     text(it.deliveries()));
         }
+        figures.twins()
+                .forEach(it ->
+                        out.note(
+                                "Postfix takes "
+                                        + it
+                                        + " for another account's name: rename one of them"));
         for (Disk it : figures.disks()) {
             out.line(
                     "disk of %s: %d of %d octets free",

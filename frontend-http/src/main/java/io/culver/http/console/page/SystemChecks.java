@@ -1,15 +1,19 @@
 package io.culver.http.console.page;
 
+import io.culver.http.console.frame.Link;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.console.page.Concern.Severity;
 import io.culver.http.console.text.Words;
+import io.culver.model.LoginName;
 import io.culver.node.cluster.ClusterState;
 import io.culver.node.cluster.ShowCluster;
 import io.culver.node.figures.Disk;
+import io.culver.node.figures.ShowFigures;
 import io.culver.node.site.SiteStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** What needs attention in the installation itself. Only for callers with the right SYSTEM. */
 record SystemChecks(Visit visit, Concerns concerns) {
@@ -17,7 +21,12 @@ record SystemChecks(Visit visit, Concerns concerns) {
     private static final Duration CERTIFICATE = Duration.ofDays(14);
     private static final Duration BACKUP = Duration.ofDays(2);
 
-    void run(List<Disk> disks) {
+    void run(Optional<ShowFigures.Figures> figures) {
+        List<Disk> disks = figures.map(ShowFigures.Figures::disks).orElse(List.of());
+        for (LoginName name : figures.map(ShowFigures.Figures::twins).orElse(List.of())) {
+            concerns.add(
+                    Severity.WARNING, Link.to("/account", "account", name), "attention.twin", name);
+        }
         concerns.merge(
                 Severity.URGENT,
                 PAGE,

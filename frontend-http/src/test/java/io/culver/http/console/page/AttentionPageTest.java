@@ -148,7 +148,7 @@ class AttentionPageTest {
                         new Hour(NOW.minusSeconds(3600), none, none, none, none),
                         new Hour(NOW, Optional.of(6L), none, Optional.of(4L), Optional.of(5L)));
         List<Chart> charts =
-                Chart.allOf(new ShowFigures.Figures(hours, 3, List.of()), visit.words());
+                Chart.allOf(new ShowFigures.Figures(hours, 3, List.of(), List.of()), visit.words());
         assertEquals(
                 List.of(
                         "6 down by 2",
