@@ -2,6 +2,8 @@ package io.culver.node.account;
 
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -11,6 +13,7 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 
 /** Fails with {@code NO_SUCH_ACCOUNT}; {@code INVALID} for an alias. */
 @Description(
@@ -30,7 +33,12 @@ public record DeleteAccount(
                         text =
                                 "Orders the erasure of its mail, and of its packs and exports that wait for a download. It cannot be undeleted.")
                 boolean now)
-        implements Operation<AccountTopic, Operation.Done> {
+        implements Operation<AccountTopic, DeleteAccount.Deleted> {
+    /**
+     * @param namesakes after an erasure: the ids of deleted accounts with this name that can still
+     *     be undeleted, with commas
+     */
+    public record Deleted(Optional<String> namesakes) {}
 
     @Override
     public boolean deletesForGood() {
@@ -48,9 +56,14 @@ public record DeleteAccount(
     }
 
     @Override
-    public Done run(Call<AccountTopic> on) {
+    public Deleted run(Call<AccountTopic> on) {
         if (on.directory().find(account).isEmpty()) {
             on.accounts().deletion().awaitEarlier(account);
+            Optional<String> deleted = namesakes(on);
+            if (deleted.isPresent()) {
+                throw new MailException(
+                        MailError.NO_SUCH_ACCOUNT, "No such account, but " + hint(deleted.get()));
+            }
         }
         AccountId id = on.accounts().find(account);
         if (now && !on.caller().isOperator() && on.topic().copy().mayLackHolds()) {
@@ -68,11 +81,11 @@ public record DeleteAccount(
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new Done();
+        return new Deleted(namesakes(on));
     }
 
     @Override
-    public void print(Done done, Output out) {
+    public void print(Deleted done, Output out) {
         if (now) {
             // A legal hold defers the erasure, and the caller must not learn of that.
             out.line(
@@ -80,9 +93,29 @@ public record DeleteAccount(
                     account);
             out.line("left to the next sweep: names of mailboxes, flags, search index");
             out.line("left to you: backups, log files, and copies that were exported");
+            done.namesakes().ifPresent(it -> out.note(hint(it)));
             out.note("if you have a standby, also run 'culver site erase' there");
         } else {
             out.line("account %s deleted", account);
         }
+    }
+
+    private Optional<String> namesakes(Call<AccountTopic> on) {
+        if (!now) {
+            return Optional.empty();
+        }
+        return on.directory().findDeletions(account.spellings()).stream()
+                .filter(it -> account.spellings().contains(it.entry().login()))
+                .filter(on.accounts().deletion()::isRestorable)
+                .map(it -> it.entry().account())
+                .filter(it -> !on.hides(it))
+                .map(AccountId::toString)
+                .sorted()
+                .reduce((some, next) -> some + ", " + next);
+    }
+
+    private static String hint(String ids) {
+        return "deleted accounts with this name still have their mail: run 'site erase' with the ids "
+                + ids;
     }
 }
