@@ -13,6 +13,7 @@ import io.culver.node.api.PresentNames;
 import io.culver.node.api.SlicedTable;
 import io.culver.node.api.Table;
 import io.culver.node.api.TextForms;
+import io.culver.node.transfer.follow.SourcePasswords;
 import io.culver.transfer.migration.FollowSource;
 import io.culver.transfer.migration.SourceFiles;
 import io.culver.transfer.migration.SourceRecords;
@@ -41,6 +42,7 @@ public final class StoredSources implements SourceRecords {
 
     private final SlicedTable<Row> rows;
     private final SourceFiles files;
+    private final SourcePasswords passwords;
     private final Outside outside;
     private final AccountDirectory directory;
 
@@ -58,12 +60,18 @@ public final class StoredSources implements SourceRecords {
                         it -> new Table<>(registry, it, Row.class, secrets, _ -> true),
                         secrets.peers()),
                 SourceFiles.in(data),
+                new SourcePasswords(secrets),
                 directory,
                 new Outside(addresses, true));
     }
 
     private StoredSources(
-            SlicedTable<Row> rows, SourceFiles files, AccountDirectory directory, Outside outside) {
+            SlicedTable<Row> rows,
+            SourceFiles files,
+            SourcePasswords passwords,
+            AccountDirectory directory,
+            Outside outside) {
+        this.passwords = passwords;
         this.rows = rows;
         this.files = files;
         this.directory = directory;
@@ -76,13 +84,19 @@ public final class StoredSources implements SourceRecords {
      */
     StoredSources as(Caller caller) {
         return new StoredSources(
-                rows, files, directory, new Outside(outside.addresses(), caller.isOperator()));
+                rows,
+                files,
+                passwords,
+                directory,
+                new Outside(outside.addresses(), caller.isOperator()));
     }
 
     /** A file is newer: it is deleted when a row is written. */
     @Override
     public Optional<FollowSource.Recorded> find(AccountId account) throws IOException {
-        Optional<FollowSource.Recorded> local = files.find(account);
+        Optional<FollowSource.Recorded> local =
+                files.find(account)
+                        .map(it -> it.withPassword(kept -> passwords.open(account, kept)));
         Optional<Row> row = local.isPresent() ? Optional.empty() : rows.find(account.toString());
         return row.isEmpty()
                 ? local

@@ -10,6 +10,9 @@ import io.culver.mailbox.MailParts;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.round.Round;
+import io.culver.mailbox.store.AccountLog;
+import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.node.api.Commands;
@@ -21,6 +24,7 @@ import io.culver.node.hold.store.HoldSites;
 import io.culver.node.hold.store.HoldStore;
 import io.culver.node.trail.AccessTrail;
 import io.culver.node.transfer.follow.FollowedAccounts;
+import io.culver.node.transfer.follow.SourcePasswords;
 import io.culver.node.transfer.grpc.AccountMovesGrpcService;
 import io.culver.node.transfer.grpc.FollowingGrpcService;
 import io.culver.node.transfer.move.ArrivalEnds;
@@ -32,7 +36,9 @@ import io.culver.storage.catalogue.Catalogue;
 import io.culver.transfer.migration.SourceFiles;
 import io.grpc.BindableService;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -52,6 +58,7 @@ public record TransferTopic(
         RandomGenerator random,
         AllAccounts all,
         AccountOwners owners,
+        AccountLog logs,
         List<BindableService> operatorServices)
         implements Topic {
     private static final Logger log = LoggerFactory.getLogger(TransferTopic.class);
@@ -95,6 +102,7 @@ public record TransferTopic(
                 core.node().random(),
                 all,
                 core.mail().owners(),
+                core.mail().store().accountLog(),
                 services(core, catalogue, trail, sites));
     }
 
@@ -136,7 +144,8 @@ public record TransferTopic(
         intents.postpone(
                 it -> it == Intent.Kind.ARRIVAL && node.peers().before(Release.V0_6).isPresent());
         return List.of(
-                new FollowingGrpcService(names, followed, mail.identifiers()),
+                new FollowingGrpcService(
+                        names, followed, mail.identifiers(), new SourcePasswords(core.secrets())),
                 new AccountMovesGrpcService(names, here, node.streaming(), trail));
     }
 
@@ -152,6 +161,30 @@ public record TransferTopic(
                     .addKeyValue("reason", failure.getMessage())
                     .log(
                             "Records of an erased account's imports may stay; delete them in migration/");
+        }
+    }
+
+    @Override
+    public List<Round> rounds() {
+        return List.of(
+                Round.every(Duration.ofDays(1), "import-sources", _ -> deleteLeftSources())
+                        .firstAfter(Duration.ofHours(1)));
+    }
+
+    /**
+     * An erasure by another node, or by version 0.4, leaves this node's file with the old server's
+     * password.
+     */
+    private void deleteLeftSources() {
+        SourceFiles local = SourceFiles.in(process.data());
+        try {
+            for (AccountId account : local.accounts().keySet()) {
+                if (logs.head(account).isEmpty()) {
+                    local.delete(account);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -15,6 +15,7 @@ import io.culver.transfer.migration.FollowSource;
 import io.culver.transfer.migration.Migrations;
 import io.culver.transfer.migration.RemoteLogin;
 import io.culver.transfer.migration.RemoteServer;
+import io.culver.transfer.migration.SealedSourceFiles;
 import io.culver.transfer.migration.ServerImport;
 import io.culver.transfer.migration.SourceFiles;
 import java.io.IOException;
@@ -151,9 +152,8 @@ final class RemoteImport {
         try (AdministrationClient client = service.connect();
                 ProgressBar bar = MigrationOutput.bar("import")) {
             Path records = service.migrationRecords();
-            var means =
-                    new ServerImport.Means(
-                            client, records, new SourceFiles(records), language(client));
+            var sources = new SealedSourceFiles(new SourceFiles(records), client.channel());
+            var means = new ServerImport.Means(client, records, sources, language(client));
             return work.run(means, wanted, atOnce, new MigrationOutput(command, bar))
                     ? 0
                     : CommandLine.ExitCode.SOFTWARE;

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,7 +44,17 @@ public record FollowSource(
     }
 
     /** A source with the user there and the account here. */
-    public record Recorded(FollowSource source, Migrations.Account account) {}
+    public record Recorded(FollowSource source, Migrations.Account account) {
+        public Recorded withPassword(UnaryOperator<String> change) {
+            RemoteLogin there = account.there();
+            Secret password = Secret.of(change.apply(new String(there.password().reveal(), UTF_8)));
+            return new Recorded(
+                    source,
+                    new Migrations.Account(
+                            new RemoteLogin(there.user(), there.master(), password),
+                            account.here()));
+        }
+    }
 
     /**
      * The names of its servers. Fails with {@link InvalidInputException} if an address is

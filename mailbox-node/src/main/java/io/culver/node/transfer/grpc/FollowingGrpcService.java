@@ -13,6 +13,8 @@ import io.culver.model.UidSet;
 import io.culver.node.transfer.follow.FollowRun;
 import io.culver.node.transfer.follow.FollowedAccounts;
 import io.culver.node.transfer.follow.SourceAccount;
+import io.culver.node.transfer.follow.SourcePasswords;
+import io.culver.proto.IdCodec;
 import io.culver.proto.NameCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.UidSetCodec;
@@ -22,6 +24,8 @@ import io.culver.proto.mailbox.v1.FollowResponse;
 import io.culver.proto.mailbox.v1.FollowingGrpc;
 import io.culver.proto.mailbox.v1.OpenAccountRequest;
 import io.culver.proto.mailbox.v1.OpenAccountResponse;
+import io.culver.proto.mailbox.v1.SealPasswordRequest;
+import io.culver.proto.mailbox.v1.SealPasswordResponse;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
@@ -34,9 +38,14 @@ public final class FollowingGrpcService extends FollowingGrpc.FollowingImplBase 
     private final AccountNames names;
     private final FollowedAccounts accounts;
     private final AclIdentifiers identifiers;
+    private final SourcePasswords passwords;
 
     public FollowingGrpcService(
-            AccountNames names, FollowedAccounts accounts, AclIdentifiers identifiers) {
+            AccountNames names,
+            FollowedAccounts accounts,
+            AclIdentifiers identifiers,
+            SourcePasswords passwords) {
+        this.passwords = passwords;
         this.names = names;
         this.accounts = accounts;
         this.identifiers = identifiers;
@@ -45,6 +54,14 @@ public final class FollowingGrpcService extends FollowingGrpc.FollowingImplBase 
     @Override
     public StreamObserver<FollowRequest> follow(StreamObserver<FollowResponse> responses) {
         return new Call(responses);
+    }
+
+    @Override
+    public void sealPassword(
+            SealPasswordRequest request, StreamObserver<SealPasswordResponse> response) {
+        String sealed =
+                passwords.seal(IdCodec.accountId(request.getAccountId()), request.getPassword());
+        Unary.answer(response, SealPasswordResponse.newBuilder().setPassword(sealed).build());
     }
 
     @Override
