@@ -155,7 +155,7 @@ public final class AccountSections {
 
     public static final Section FORMER =
             new Section(
-                    "former-XYZ",
+                    "journal-former-XYZ",
                     Section.ACCOUNT_ID,
                     "none: the deleted account is of an earlier holder of its domain",
                     Bound.readByName("deleted accounts / 4,096"),
