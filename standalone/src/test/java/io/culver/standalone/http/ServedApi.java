@@ -87,6 +87,16 @@ final class ServedApi implements AutoCloseable {
         administration = server.administration().orElseThrow();
     }
 
+    /** For a server that the caller closes. */
+    ServedApi(CulverServer running) {
+        server = running;
+        administration = server.administration().orElseThrow();
+    }
+
+    void closeClient() {
+        http.shutdownNow();
+    }
+
     <R extends Record> R run(Operation<?, R> operation) {
         return new OperationsClient(administration.channel()).run(operation);
     }

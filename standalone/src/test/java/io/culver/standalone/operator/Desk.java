@@ -59,8 +59,8 @@ final class Desk implements AutoCloseable {
         random = new SplittableRandom(seed);
     }
 
-    Site open(Path data) throws IOException {
-        sites.add(new Site(data, clock));
+    Site open(Path data, String... keys) throws IOException {
+        sites.add(new Site(data, clock, keys));
         return sites.getLast();
     }
 

@@ -64,4 +64,8 @@ record Expected(AccountId id, String name, boolean isDeleted, Mail mail, Access 
                 || owner.access.isPublic()
                 || owner.access.readers().contains(id);
     }
+
+    Expected unshared() {
+        return with(new Access(HashTreePSet.empty(), false, access.actsForOthers()));
+    }
 }

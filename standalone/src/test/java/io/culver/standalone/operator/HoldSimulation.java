@@ -31,7 +31,14 @@ import java.util.stream.Stream;
 final class HoldSimulation {
     /** The standby's simulation switches sites under hold. The other three destroy nothing. */
     static final Set<Step> LEFT_OUT =
-            Set.of(Step.SWITCH_SITES, Step.LOSE_SITE, Step.CANCEL, Step.TASK, Step.ACT_FOR_OTHERS);
+            Set.of(
+                    Step.SWITCH_SITES,
+                    Step.LOSE_SITE,
+                    Step.CANCEL,
+                    Step.TASK,
+                    Step.ACT_FOR_OTHERS,
+                    Step.LOCK_OUT,
+                    Step.HAND_NAME_ON);
 
     /** The steps are dealt to this many seeds in a row, from seed 0 on. */
     static final int HANDS = 3;
@@ -157,7 +164,7 @@ final class HoldSimulation {
             case RELEASE -> matter().filter(officers::releaseLate).isPresent();
             case SEARCH -> matter().filter(officers::search).isPresent();
             case EXPORT -> matter().map(officers::export).isPresent();
-            case SWITCH_SITES, LOSE_SITE, CANCEL, TASK, ACT_FOR_OTHERS ->
+            case SWITCH_SITES, LOSE_SITE, CANCEL, TASK, ACT_FOR_OTHERS, LOCK_OUT, HAND_NAME_ON ->
                     throw new IllegalArgumentException(step.name());
         };
     }

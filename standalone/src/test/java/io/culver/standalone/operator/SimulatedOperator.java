@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.AccountId;
+import io.culver.standalone.http.Intrusion;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
 import java.io.IOException;
@@ -56,7 +57,8 @@ final class SimulatedOperator {
     private SimulatedOperator(Desk desk, Path folder) throws IOException {
         this.desk = desk;
         this.folder = folder;
-        sites = List.of(desk.open(folder.resolve("a")), desk.open(folder.resolve("b")));
+        String[] keys = Intrusion.keys();
+        sites = List.of(desk.open(folder.resolve("a"), keys), desk.open(folder.resolve("b"), keys));
         old = desk.open(folder.resolve("old"));
     }
 
@@ -147,6 +149,8 @@ final class SimulatedOperator {
             case TASK ->
                     site.acceptsChanges(account.id())
                             && task(site, account); // else it retries for minutes
+            case LOCK_OUT -> lockOut(site, account);
+            case HAND_NAME_ON -> handNameOn(site, account);
             case SHARE -> share(site, account);
             case ACT_FOR_OTHERS ->
                     desk.run(
@@ -212,6 +216,27 @@ final class SimulatedOperator {
                             new Expected(
                                     id, name, false, Expected.Mail.NONE, Expected.Access.NONE));
                 });
+    }
+
+    private boolean lockOut(Site site, Expected account) throws IOException {
+        Expected accomplice = desk.any(site.all(false)).orElseThrow();
+        if (accomplice.equals(account)
+                || !site.acceptsChanges(account.id())
+                || site.server().http().isEmpty()) {
+            return false;
+        }
+        desk.story.add("%s: %s locks an intruder out".formatted(site, account.name()));
+        Intrusion.happens(site.server(), account.name(), accomplice.name(), desk.random);
+        site.change(account.id(), Expected::unshared);
+        assertTrue(deliver(site, account), "a forward of the intruder still runs");
+        return true;
+    }
+
+    /** The inspections find any mail of the former holder, and any that was shared with them. */
+    private boolean handNameOn(Site site, Expected former) throws IOException {
+        return delete(site, former)
+                && add(site, former.name())
+                && desk.run(site, "account bring-back " + former.name(), _ -> {});
     }
 
     private boolean rename(Site site, Expected account, String name) throws IOException {

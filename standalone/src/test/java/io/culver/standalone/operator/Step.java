@@ -38,6 +38,8 @@ enum Step {
             "site remove"),
     LOSE_SITE(0, "site promote", "site rescue"),
     SHARE(3, "mailbox share"),
+    LOCK_OUT(2, "console lock-out"),
+    HAND_NAME_ON(1),
     ACT_FOR_OTHERS(1, "account acts-for-others"),
     INDEX(3, "search rebuild"),
 
