@@ -2,15 +2,19 @@ package io.culver.standalone;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -85,6 +89,51 @@ class SieveDeliveryTest {
     }
 
     /** Each of these is valid, but exceeds a limit when it runs. */
+    @Test
+    void aFolderGetsOneCopyForAllAddressesAndEachIsFiltered() throws IOException {
+        Stream.of("one@example.org", "two@example.org")
+                .forEach(it -> Commands.output(0, "account", "alias", "ada", it, "--data=" + data));
+        activate(
+                "require [\"envelope\", \"fileinto\", \"mailbox\"]; keep; if envelope :localpart \"to\" \"two\" { fileinto :create \"Two\"; }");
+        byte[] message =
+                "Received: by mx id 4F1\r\nSubject: a\r\n\r\n".getBytes(StandardCharsets.UTF_8);
+        try (var mta = new LmtpClient(server.lmtp().orElseThrow().address())) {
+            mta.greet();
+            assertTrue(mta.deliver("one@example.org", message).startsWith("250"));
+            assertTrue(mta.deliver("two@example.org", message).startsWith("250"));
+        }
+        assertEquals(1, messages("INBOX"));
+        assertEquals(1, messages("Two"));
+    }
+
+    @Test
+    void filesMailIfTheAbsenceNoteAndAScriptBothReply() throws IOException {
+        String script =
+                "require [\"fileinto\", \"mailbox\", \"vacation\", \"include\"]; include \"culver-absence\"; vacation \"Away\"; fileinto :create \"Bills\";";
+        var _ = Commands.output(0, "absence", "set", "ada", "on", "--text=Away", "--data=" + data);
+        activate(script);
+        deliver();
+        assertEquals(1, messages("Bills"));
+    }
+
+    @Test
+    void listensOnTheSocketAlone(@TempDir Path other) throws IOException {
+        Path socket = other.resolve("lmtp");
+        try (CulverServer closed =
+                Commands.serve(
+                        other,
+                        Map.of(
+                                "culver.lmtp.enabled",
+                                true,
+                                "culver.lmtp.address",
+                                "none",
+                                "culver.lmtp.socket",
+                                socket.toString()))) {
+            assertEquals(Optional.empty(), closed.lmtp().orElseThrow().port());
+            assertTrue(Files.exists(socket));
+        }
+    }
+
     static Stream<Arguments> hostileScripts() {
         String variable = "set \"a\" \"" + "a".repeat(4000) + "\";\n";
         return Stream.of(

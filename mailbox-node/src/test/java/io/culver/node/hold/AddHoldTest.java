@@ -25,6 +25,7 @@ import io.culver.node.account.ChangeAlias;
 import io.culver.node.account.DeleteAccount;
 import io.culver.node.account.RenameAccount;
 import io.culver.node.account.UndeleteAccount;
+import io.culver.node.api.RecordJson;
 import io.culver.node.hold.KeptAccount.State;
 import io.culver.node.hold.store.Countdown;
 import io.culver.node.hold.store.Hold;
@@ -315,5 +316,21 @@ class AddHoldTest extends MatterRig {
                         .contains("--id " + decoy));
         run(new AddHold(ORDER, List.of(ADA, other), List.of(decoy.toString())));
         assertTrue(isKept(ada) && isKept(decoy));
+    }
+
+    @Test
+    void alertsUntilTheNextHolderOfAnAddressIsHeld() {
+        hold("order", ADA);
+        run(new DeleteAccount(ADA, false));
+        AccountId next = add(ADA);
+        passRounds();
+        assertEquals(1, meters.get("culver_holds_readdressed").gauge().value());
+        run(
+                RecordJson.readResult(
+                        AddHold.class,
+                        "{\"matter\":\"order\",\"accounts\":[\"%s\"],\"ids\":[\"%s\"]}"
+                                .formatted(ADA, next)));
+        passRounds();
+        assertEquals(0, meters.get("culver_holds_readdressed").gauge().value());
     }
 }

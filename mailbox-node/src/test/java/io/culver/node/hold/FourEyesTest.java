@@ -197,9 +197,16 @@ public class FourEyesTest extends MatterRig {
     }
 
     @Test
+    void anotherOfficerDeclinesARequest() {
+        long waiting = waits(this::search);
+        run(new WithdrawRequest(ORDER, waiting));
+        refuses(NO_SUCH_ACCOUNT, "withdrawn", () -> run(new ApproveRequest(ORDER, waiting)));
+    }
+
+    @Test
     void eitherOfItsOfficersWithdrawsARequest() {
         long waiting = waits(this::search);
-        refuses(PERMISSION_DENIED, "neither", () -> run(new WithdrawRequest(ORDER, waiting)));
+
         run(first, new WithdrawRequest(ORDER, waiting));
         refuses(NO_SUCH_ACCOUNT, "withdrawn", () -> run(new ApproveRequest(ORDER, waiting)));
 

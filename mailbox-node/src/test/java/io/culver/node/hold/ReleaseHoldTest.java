@@ -149,4 +149,17 @@ class ReleaseHoldTest extends MatterRig {
                 ada.toString(),
                 () -> run(new ReleaseHold(ORDER, List.of(), List.of(ada.toString()))));
     }
+
+    @Test
+    void aRestoreCancelsAReleaseUntilItIsRepeated() {
+        hold("order", ADA);
+        hold("order", BOB);
+        release("order");
+        passDays(1);
+        node.core().copy().declareOriginal();
+        release("order", BOB);
+        passDays(40);
+        assertTrue(isKept(ada));
+        assertFalse(isKept(bob));
+    }
 }

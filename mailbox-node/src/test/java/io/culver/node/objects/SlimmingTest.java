@@ -14,6 +14,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.node.objects.move.Mover;
 import io.culver.node.objects.move.Returner;
 import io.culver.node.objects.move.Tally;
 import io.culver.node.objects.read.ObjectReaders;
@@ -45,6 +46,10 @@ class SlimmingTest extends MovingNode {
         return email;
     }
 
+    private void moveByCommand() {
+        new Mover(node, mail, store).visitNow(ACCOUNT, node.now(), new Tally(node.meters()));
+    }
+
     private Tally bringBack() {
         var returner = new Returner(node, mail, new ObjectReaders(node).store());
         int number = returner.begin();
@@ -57,12 +62,14 @@ class SlimmingTest extends MovingNode {
     }
 
     @Test
-    void movedMailIsSlimmedWithinAWeekOfTheUpgradeAndReturnsWhole() {
+    void movedMailIsSlimmedByCommandAfterTheUpgradeAndReturnsWhole() {
         mail.maySlim = () -> false;
         EmailId email = moveOne();
         assertFalse(isSlim(email) || isMarked());
         mail.maySlim = () -> true;
         assertEquals(0, pass(7));
+        assertFalse(isSlim(email) || isMarked());
+        moveByCommand();
         assertTrue(isSlim(email) && isMarked());
         assertEquals(1, locationCounts().slim());
         assertReadable();
@@ -78,6 +85,7 @@ class SlimmingTest extends MovingNode {
         EmailId email = moveOne();
         parcels(first).forEach(it -> first.place(Map.of(it, Octets.wrap(new byte[1_000]))));
         mail.maySlim = () -> true;
+        var _ = node.records().changeInstallation(it -> it.withDeletedRows(true));
         var _ = pass(7);
         assertFalse(isSlim(email));
     }
@@ -118,7 +126,7 @@ class SlimmingTest extends MovingNode {
         assertFalse(isSlim(email) || isMarked());
 
         mail.seesAllNodes = true;
-        assertEquals(0, pass(7));
+        moveByCommand();
         assertTrue(isSlim(email));
 
         mail.seesAllNodes = false;

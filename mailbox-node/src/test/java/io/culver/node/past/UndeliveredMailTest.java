@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
+import io.culver.model.Octets;
 import io.culver.model.Undelivered;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
@@ -52,5 +54,28 @@ class UndeliveredMailTest {
         List<String> left = new ArrayList<>();
         DirectorySlice.ALL.forEach(slice -> registry.forEach(slice, it -> left.add(it.section())));
         assertEquals(List.of(), left);
+    }
+
+    @Test
+    void aHoldKeepsExpiredDaysOutOfSight() {
+        var hold =
+                new Registry.Row(
+                        CoreSections.HOLD.of(ACCOUNT).text(),
+                        ACCOUNT.toString(),
+                        Octets.wrap(new byte[1]));
+        assertTrue(registry.add(hold));
+        add("shop", "offer");
+        clock.advance(Duration.ofDays(20));
+        mail.sweep(UndeliveredMail.sliceOf(ACCOUNT));
+        mail.sweep(UndeliveredMail.sliceOf(ACCOUNT));
+        assertEquals(1, UndeliveredMail.stored(registry, ACCOUNT).count());
+        assertEquals(
+                List.of(),
+                new UndeliveredMail(registry, _ -> Duration.ofDays(60), clock)
+                        .find(ACCOUNT, _ -> true)
+                        .messages());
+        assertTrue(registry.delete(hold));
+        mail.sweep(UndeliveredMail.sliceOf(ACCOUNT));
+        assertEquals(0, UndeliveredMail.stored(registry, ACCOUNT).count());
     }
 }

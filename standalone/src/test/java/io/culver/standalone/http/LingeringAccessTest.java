@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -127,5 +129,52 @@ class LingeringAccessTest extends JmapFixture {
                 List.of(later),
                 as("account bring-back", "account", ada.name(), "preview", true)
                         .findValuesAsText("reader"));
+    }
+
+    @Test
+    void aLockOutLeavesNothingOfAnIntruder() {
+        Intrusion.happens(api.server, ada.name(), JmapUser.add(api, root).name(), new Random(1));
+    }
+
+    @Test
+    void safetyRevokesABcc() {
+        assertEquals("", addBcc(ada));
+        Browser browser = Browser.of(api, ada.name());
+        String page = browser.get("/safety").body();
+        browser.post(
+                page.replaceFirst("(?s).*action=\"([^\"]*revoke-key[^\"]*)\".*", "$1")
+                        .replace("&amp;", "&"));
+        assertFalse(ada.call("Identity/get", "ids: null").toString().contains("eve@"));
+    }
+
+    @Test
+    void anErasureNamesDeletedNamesakes() {
+        as("account delete", "account", ada.name());
+        assertTrue(
+                api.call(root, "account delete", "account", ada.name(), "now", true)
+                        .body()
+                        .contains("site erase"));
+        var _ = addNamed(ada.name());
+        String id =
+                as("account delete", "account", ada.name(), "now", true).path("namesakes").asText();
+        String system =
+                as("administrator add", "name", "system", "rights", List.of("system"))
+                        .path("token")
+                        .asText();
+        api.call(system, "site erase", "account", ada.name(), "id", id).ok();
+        assertEquals(404, api.call(root, "account undelete", "account", ada.name()).status());
+    }
+
+    @Test
+    void aRestoredFolderSpendsNoUndo() {
+        var _ = ada.append("INBOX", "Subject: tax\n\n");
+        String before = Instant.now().toString();
+        ada.imap("SELECT INBOX", "STORE 1 +FLAGS (\\Deleted)", "EXPUNGE");
+        String loss = as("account missing", "account", ada.name()).at("/losses/0/id").asText();
+        assertNotEquals("", loss);
+        as("account restore", "account", ada.name(), "at", before, "into", "Restored");
+        ada.imap("DELETE Restored/INBOX");
+        as("account bring-back", "account", ada.name(), "losses", List.of(loss));
+        assertEquals(1, ada.mailbox("INBOX").path("totalEmails").asInt());
     }
 }

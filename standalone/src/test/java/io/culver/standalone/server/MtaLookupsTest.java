@@ -239,4 +239,18 @@ class MtaLookupsTest {
         assertEquals("OK any@all.example", postfix.find("recipients", "any@all.example"));
         assertEquals(NOT_FOUND, postfix.find("senders", "any@all.example"));
     }
+
+    @Test
+    void aDisabledOrDeletedAccountStopsSending() throws IOException {
+        String name = "strauß@example.org";
+        String folded = "strauss@example.org";
+        assertEquals(0, Culver.run("account", "add", name, "--password=secret", "--data=" + data));
+        assertEquals(NOT_FOUND, postfix.find("blocked", folded));
+        assertEquals(NOT_FOUND, postfix.find("blocked", "ada"));
+        for (String command : List.of("disable", "delete")) {
+            assertEquals(0, Culver.run("account", command, name, "--data=" + data));
+            assertEquals(NOT_FOUND, postfix.find("senders", folded));
+            assertEquals("OK REJECT This account may not send", postfix.find("blocked", folded));
+        }
+    }
 }

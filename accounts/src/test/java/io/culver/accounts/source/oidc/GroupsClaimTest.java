@@ -22,11 +22,11 @@ class GroupsClaimTest {
                     """
                     groups  | {"groups": ["Staff", "a b", 7]}             | {}                  | [7,staff]
                     groups  | {"groups": "/staff /top/choir"}             | {}                  | [/staff,/top/choir]
-                    groups  | {}                                          | {}                  | []
+                    groups  | {}                                          | {}                  | [(unstated)]
                     groups  | {}                                          | {"groups": ["a"]}   | [a]
                     groups  | {"groups": []}                              | {"groups": ["a"]}   | []
                     groups  | {"_claim_names": {"groups": "src1"}}        | {}                  | [(unknown)]
-                    groups  | {"_claim_names": {"address": "src1"}}       | {}                  | []
+                    groups  | {"_claim_names": {"address": "src1"}}       | {}                  | [(unstated)]
                     groups  | {"_claim_names": {"groups": "src1"}}        | {"groups": ["a"]}   | [a]
                     groups  | {"groups:src1": {}}                         | {}                  | [(unknown)]
                     groups  | {"hasgroups": true}                         | {}                  | [(unknown)]

@@ -30,7 +30,9 @@ final class AttentionPage {
         if (visit.has(Right.SYSTEM)) {
             Optional<ShowFigures.Figures> figures = concerns.read(new ShowFigures(), "chart.title");
             charts = figures.map(it -> Chart.allOf(it, visit.words())).orElse(List.of());
-            new SystemChecks(visit, concerns).run(figures);
+            var checks = new SystemChecks(visit, concerns);
+            checks.run(figures.map(ShowFigures.Figures::disks).orElse(List.of()));
+            figures.ifPresent(it -> checks.twins(it.twins()));
         } else {
             var first = new ListDomains(Optional.empty(), Optional.of(DOMAINS));
             domains =

@@ -8,12 +8,10 @@ import io.culver.model.LoginName;
 import io.culver.node.cluster.ClusterState;
 import io.culver.node.cluster.ShowCluster;
 import io.culver.node.figures.Disk;
-import io.culver.node.figures.ShowFigures;
 import io.culver.node.site.SiteStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /** What needs attention in the installation itself. Only for callers with the right SYSTEM. */
 record SystemChecks(Visit visit, Concerns concerns) {
@@ -21,12 +19,14 @@ record SystemChecks(Visit visit, Concerns concerns) {
     private static final Duration CERTIFICATE = Duration.ofDays(14);
     private static final Duration BACKUP = Duration.ofDays(2);
 
-    void run(Optional<ShowFigures.Figures> figures) {
-        List<Disk> disks = figures.map(ShowFigures.Figures::disks).orElse(List.of());
-        for (LoginName name : figures.map(ShowFigures.Figures::twins).orElse(List.of())) {
+    void twins(List<LoginName> names) {
+        for (LoginName name : names) {
             concerns.add(
                     Severity.WARNING, Link.to("/account", "account", name), "attention.twin", name);
         }
+    }
+
+    void run(List<Disk> disks) {
         concerns.merge(
                 Severity.URGENT,
                 PAGE,

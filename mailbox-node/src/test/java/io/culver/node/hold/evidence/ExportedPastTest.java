@@ -319,7 +319,7 @@ class ExportedPastTest extends OneCustodian {
         ada = custodian(new AccountId(new UUID(1, 1)), ada.login(), Instant.EPOCH);
         assertFalse(export().complete());
         assertEquals(
-                List.of("ada@example.org|log_missing"),
+                List.of("ada@example.org|log_missing", "ada@example.org|readdressed"),
                 open(export()).rows("gaps.csv", "custodian", "reason"));
     }
 
