@@ -118,6 +118,13 @@ class MoveAccountTest {
     @Test
     void theOldAccountCanOnlyBeReadUntilTheMoveIsCancelled() {
         move("ada", "--to=" + next);
+        Commands.refuses(
+                "change its password there",
+                "account",
+                "password",
+                "ada",
+                "--password=another secret",
+                "--data=" + old);
         try (ImapClient client = Commands.logIn(source, "ada")) {
             client.command("SELECT INBOX").orThrow();
             assertEquals(1, responses(client, "FETCH 1 BODY[]").size(), "unread mail, too");

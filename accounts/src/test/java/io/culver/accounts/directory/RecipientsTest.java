@@ -253,4 +253,17 @@ class RecipientsTest {
             assertEquals(MailError.INVALID, assertThrows(MailException.class, use).error());
         }
     }
+
+    @Test
+    void aCatchAllWaitsWhileAccountsMayBeMissing() {
+        rig.accounts.add(ADA, PASSWORD);
+        rig.accounts.names().addAlias(ADA, new LoginName("@example.org"));
+        var lost = new LoginName("lost@example.org");
+        assertTrue(recipients.find(lost, true).isPresent());
+        recipients.doubtWhile(() -> true);
+        assertEquals(
+                MailError.LIMIT,
+                assertThrows(MailException.class, () -> recipients.find(lost, true)).error());
+        assertTrue(recipients.find(ADA, true).isPresent());
+    }
 }

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
+import io.culver.accounts.store.PasswordHash;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.owner.CallOrigin;
 import io.culver.mailbox.round.Round;
@@ -211,6 +214,28 @@ class FiguresTest {
             assertEquals(Optional.empty(), newestFirst(node).getFirst().accounts());
             DirectorySlice.ALL.stream().skip(300).forEach(it -> totals.count(it, () -> {}));
             assertEquals(hour(clock.instant(), 201, 1, 1), newestFirst(node).getFirst());
+        }
+    }
+
+    @Test
+    void findsTwinsOfEarlierVersionsAmongFewAndMany(@TempDir Path data) throws IOException {
+        try (var node = new TestNode(data, store, clock)) {
+            AccountDirectory directory = store.accounts().directory();
+            var totals = new AccountTotals(directory, node.core().mail().owners(), registry);
+            LoginName sharp = node.add("weiß");
+            assertEquals(List.of(), totals.twins());
+            assertTrue(
+                    directory.add(
+                            new DirectoryEntry(
+                                    new LoginName("weiss"),
+                                    new AccountId(new UUID(1, 1)),
+                                    PasswordHash.NONE)));
+            assertEquals(List.of(sharp), totals.twins());
+            for (int i = 0; i < FigureLimits.COUNTED_AT_ONCE; i++) {
+                var _ = node.accounts().findOrAdd(new LoginName("user" + i));
+            }
+            DirectorySlice.ALL.forEach(it -> totals.count(it, () -> {}));
+            assertEquals(List.of(sharp), totals.twins());
         }
     }
 }

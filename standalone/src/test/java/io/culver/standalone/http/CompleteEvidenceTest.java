@@ -140,4 +140,21 @@ class CompleteEvidenceTest extends JmapFixture {
                         .ok()
                         .findValuesAsText("matter"));
     }
+
+    @Test
+    void theConsoleTakesSeveralSenders() {
+        Stream.of("a", "b", "c")
+                .forEach(it -> ada.append("INBOX", "From: " + it + "@example.net\n\n"));
+        String counsel = JmapUser.add(api, root).name();
+        var _ = api.officer(counsel);
+        Browser.assertSays(
+                Browser.of(api, counsel)
+                        .post(
+                                "/holds/search",
+                                "matter",
+                                matter,
+                                "from",
+                                "a@example.net, b@example.net"),
+                "2 of 3");
+    }
 }
