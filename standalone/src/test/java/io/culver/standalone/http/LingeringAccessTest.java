@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -118,6 +119,7 @@ class LingeringAccessTest extends JmapFixture {
         var _ = ada.append("INBOX", "Subject: private\n\n");
         ada.imap(
                 "SETACL INBOX " + before + " lr",
+                "SETACL INBOX $team lr",
                 "SELECT INBOX",
                 "STORE 1 +FLAGS (\\Deleted)",
                 "EXPUNGE",
@@ -126,9 +128,10 @@ class LingeringAccessTest extends JmapFixture {
         Browser.assertSays(
                 browser.post(Browser.form(browser.get("/timeline"), "Undo")), later + " can read");
         assertEquals(
-                List.of(later),
-                as("account bring-back", "account", ada.name(), "preview", true)
-                        .findValuesAsText("reader"));
+                Set.of(later, "$team"),
+                Set.copyOf(
+                        as("account bring-back", "account", ada.name(), "preview", true)
+                                .findValuesAsText("reader")));
     }
 
     @Test

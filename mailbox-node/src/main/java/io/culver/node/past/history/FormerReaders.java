@@ -4,6 +4,7 @@ import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.model.AccessControlList;
 import io.culver.model.AclEntry;
+import io.culver.model.AclIdentifier;
 import io.culver.model.MailboxName;
 import io.culver.model.Right;
 import java.util.HashMap;
@@ -35,7 +36,9 @@ public final class FormerReaders {
 
     /** Whoever was kept out then can be among any readers. */
     private static boolean isNew(AclEntry reader, AccessControlList then, AccessControlList now) {
-        return !then.rightsIn(reader.identifier(), false).contains(Right.READ)
+        // Nothing records who was in a group at that time.
+        return reader.identifier() instanceof AclIdentifier.Group
+                || !then.rightsIn(reader.identifier(), false).contains(Right.READ)
                 || reading(then, true)
                         .anyMatch(it -> !now.rightsIn(it.identifier(), true).contains(Right.READ));
     }
