@@ -63,7 +63,7 @@ public final class Recipients {
         this.accounts = accounts;
         this.forms = forms;
         this.sources = sources;
-        this.leavers = new Leavers(sources, clock);
+        this.leavers = new Leavers(sources, store.registry(), clock);
         this.lookups = new RecipientLookups(clock);
         this.senderRule = new SenderRule(this, routes::isSuspended);
     }

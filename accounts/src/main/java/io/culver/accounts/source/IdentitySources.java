@@ -38,6 +38,11 @@ public record IdentitySources(
         default boolean lacks(Set<LoginName> names) {
             return false;
         }
+
+        /** Otherwise, {@link #lacks} means nothing. */
+        default boolean hasAllUsers() {
+            return false;
+        }
     }
 
     /** A directory that can be searched for users without their passwords. */

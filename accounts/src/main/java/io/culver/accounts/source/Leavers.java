@@ -2,12 +2,18 @@ package io.culver.accounts.source;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
+import io.culver.model.Octets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the people whose password the LDAP directory decides, and whom it no longer has. Their
@@ -15,6 +21,8 @@ import java.time.Instant;
  * directory is away, its last answers hold. Thread-safe.
  */
 public final class Leavers {
+    private static final Logger log = LoggerFactory.getLogger(Leavers.class);
+
     /**
      * How long an answer is used, and how long a failure keeps further questions from waiting for
      * their timeouts.
@@ -26,31 +34,69 @@ public final class Leavers {
     private record Answer(boolean hasLeft, Instant expires) {}
 
     private final IdentitySources sources;
+    private final Registry registry;
     private final Clock clock;
     private final Cache<AccountId, Answer> answers =
             Caffeine.newBuilder().maximumSize(ACCOUNTS).executor(Runnable::run).build();
     private volatile Instant awayUntil = Instant.MIN;
 
-    public Leavers(IdentitySources sources, Clock clock) {
+    public Leavers(IdentitySources sources, Registry registry, Clock clock) {
+        this.registry = registry;
         this.sources = sources;
         this.clock = clock;
     }
 
     public boolean include(DirectoryEntry user) {
-        if (user.hasPassword()) {
+        if (user.hasPassword() || !sources.passwords().hasAllUsers()) {
             return false;
         }
         Instant now = clock.instant();
         Answer known = answers.getIfPresent(user.account());
-        if ((known == null || !now.isBefore(known.expires)) && !now.isBefore(awayUntil)) {
-            try {
-                known = new Answer(sources.passwords().lacks(user.names()), now.plus(KEPT));
-                answers.put(user.account(), known);
-            } catch (MailException _) {
-                awayUntil = clock.instant().plus(KEPT); // the source has logged it
-            }
+        if (known == null || !now.isBefore(known.expires)) {
+            known = new Answer(decide(user), now.plus(KEPT));
+            answers.put(user.account(), known);
         }
-        return known != null && known.hasLeft;
+        return known.hasLeft;
+    }
+
+    /**
+     * The answer is stored, so that it holds on all nodes and after restarts while the directory is
+     * away.
+     */
+    private boolean decide(DirectoryEntry user) {
+        var mark =
+                new Registry.Row(
+                        AccountSections.LEFT.of(user.account()).text(),
+                        user.account().toString(),
+                        Octets.wrap(new byte[] {1}));
+        Optional<Boolean> answer = ask(user);
+        try {
+            boolean isMarked = registry.find(mark.section(), mark.name()).isPresent();
+            boolean hasLeft = answer.orElse(isMarked);
+            if (hasLeft && !isMarked && registry.add(mark)) {
+                log.atWarn()
+                        .addKeyValue("user", user.login())
+                        .log(
+                                "User is not in the LDAP directory, and is refused; delete the account before its name is given to another person");
+            } else if (!hasLeft && isMarked) {
+                var _ = registry.delete(mark);
+            }
+            return hasLeft;
+        } catch (MailException failure) {
+            return answer.orElseThrow(() -> failure);
+        }
+    }
+
+    private Optional<Boolean> ask(DirectoryEntry user) {
+        if (clock.instant().isBefore(awayUntil)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(sources.passwords().lacks(user.names()));
+        } catch (MailException _) {
+            awayUntil = clock.instant().plus(KEPT); // the source has logged it
+            return Optional.empty();
+        }
     }
 
     /** The same if no token or certificate can have logged the user in. */

@@ -153,6 +153,19 @@ public final class AccountSections {
                             SKIPPED,
                             Erasure.byTopic("at the operation's end")));
 
+    public static final Section LEFT =
+            new Section(
+                    "left-XYZ",
+                    Section.ACCOUNT_ID,
+                    "none: the LDAP directory no longer has the person",
+                    Bound.readByName("such accounts / 4,096"),
+                    Fate.ofAccount(
+                            Fate.Standby.LOCAL,
+                            Fate.Pack.STAYS,
+                            IGNORED,
+                            SKIPPED,
+                            Erasure.WITH_MAIL));
+
     public static final Section FORMER =
             new Section(
                     "journal-former-XYZ",
@@ -199,7 +212,8 @@ public final class AccountSections {
                     INTENTS,
                     DELETED_AS,
                     DELETED_IN,
-                    FORMER);
+                    FORMER,
+                    LEFT);
 
     private AccountSections() {}
 }

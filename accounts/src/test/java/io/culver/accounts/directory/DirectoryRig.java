@@ -78,7 +78,10 @@ public final class DirectoryRig implements AutoCloseable {
         scram = newNode(1);
         var external =
                 new ExternalLogins(
-                        sources, store.directory(), accounts, new Leavers(sources, clock));
+                        sources,
+                        store.directory(),
+                        accounts,
+                        new Leavers(sources, store.registry(), clock));
         var byPassword =
                 new PasswordLogins(
                         store.directory(),

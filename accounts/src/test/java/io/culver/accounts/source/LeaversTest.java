@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
+import io.culver.accounts.store.Registry;
+import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -20,8 +22,8 @@ import org.junit.jupiter.api.Test;
 /** What the directory's answers and its absence mean for a person. */
 class LeaversTest implements IdentitySources.Passwords {
     private final ManualClock clock = new ManualClock();
-    private final Leavers leavers =
-            new Leavers(new IdentitySources(Map.of(), this, Optional.empty()), clock);
+    private final Registry registry = MemoryAccountStore.open().registry();
+    private Leavers leavers = start();
     private final DirectoryEntry ada =
             new DirectoryEntry(
                     new LoginName("ada"), new AccountId(new UUID(0, 1)), PasswordHash.NONE);
@@ -37,6 +39,15 @@ class LeaversTest implements IdentitySources.Passwords {
         return answer.orElseThrow(() -> new MailException(MailError.UNAVAILABLE, "away"));
     }
 
+    @Override
+    public boolean hasAllUsers() {
+        return true;
+    }
+
+    private Leavers start() {
+        return new Leavers(new IdentitySources(Map.of(), this, Optional.empty()), registry, clock);
+    }
+
     private boolean hasLeftAfter(Optional<Boolean> next) {
         answer = next;
         clock.advance(Leavers.KEPT);
@@ -48,7 +59,9 @@ class LeaversTest implements IdentitySources.Passwords {
         assertFalse(hasLeftAfter(Optional.empty()));
         assertTrue(hasLeftAfter(Optional.of(true)));
         assertFalse(leavers.include(ada.with(new PasswordHash("$own"))));
+        leavers = start();
         assertTrue(hasLeftAfter(Optional.empty()));
         assertFalse(hasLeftAfter(Optional.of(false)));
+        assertFalse(hasLeftAfter(Optional.empty()));
     }
 }

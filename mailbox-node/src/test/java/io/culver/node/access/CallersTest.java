@@ -55,7 +55,7 @@ class CallersTest {
                             new CredentialRepository(store.credentials()),
                             new LoginsByAccountId(
                                     store.registry(), store.directory(), new NameForms(""), clock),
-                            new Leavers(IdentitySources.NONE, clock)),
+                            new Leavers(IdentitySources.NONE, store.registry(), clock)),
                     clock,
                     random);
     private final Callers callers =

@@ -143,6 +143,9 @@ class CutMutantsTest {
                                 MemoryAccountStore.open().directory(),
                                 accounts.credentials(),
                                 accounts.names(),
-                                new Leavers(IdentitySources.NONE, Clock.systemUTC())));
+                                new Leavers(
+                                        IdentitySources.NONE,
+                                        accounts.store().registry(),
+                                        Clock.systemUTC())));
     }
 }

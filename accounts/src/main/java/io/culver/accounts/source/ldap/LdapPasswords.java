@@ -130,6 +130,11 @@ public final class LdapPasswords
      * name.
      */
     @Override
+    public boolean hasAllUsers() {
+        return true;
+    }
+
+    @Override
     public boolean lacks(Set<LoginName> names) {
         try {
             List<Filter> ways = new ArrayList<>();
