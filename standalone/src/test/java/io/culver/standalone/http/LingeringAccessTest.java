@@ -116,6 +116,7 @@ class LingeringAccessTest extends JmapFixture {
     void anUndoAsksBeforeItShowsMailToNewReaders() {
         String before = JmapUser.add(api, root).name();
         String later = JmapUser.add(api, root).name();
+        as("group add", "group", "team", "user", ada.name());
         var _ = ada.append("INBOX", "Subject: private\n\n");
         ada.imap(
                 "SETACL INBOX " + before + " lr",
