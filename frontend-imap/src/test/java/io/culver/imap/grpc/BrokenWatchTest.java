@@ -188,7 +188,7 @@ class BrokenWatchTest {
                     .orThrow();
             broken.happen();
             writer.command("CREATE Archive").orThrow();
-            assertEquals("* LIST (\\HasNoChildren) \"/\" Archive", next(reader));
+            assertEquals("* LIST (\\HasNoChildren \\Archive) \"/\" Archive", next(reader));
             broken.happen();
             writer.append("Archive", MESSAGE).orThrow();
             assertTrue(next(reader).startsWith("* STATUS Archive (MESSAGES 1 UIDNEXT 2 "));
