@@ -35,6 +35,8 @@ public record DeleteAccount(
                 boolean now)
         implements Operation<AccountTopic, DeleteAccount.Deleted> {
     /**
+     * The result.
+     *
      * @param namesakes after an erasure: the ids of deleted accounts with this name that can still
      *     be undeleted, with commas
      */

@@ -30,6 +30,8 @@ public record ShowDnsRecords(
     private static final int HTTPS = 443;
 
     /**
+     * The result.
+     *
      * @param certificateNames those that the HTTP front end needs in its certificates
      */
     public record Zone(List<DnsRecord> records, List<String> certificateNames) {}

@@ -24,6 +24,8 @@ public record ShowServers(
         @Argument(text = "An address, or a name in the default domain.") String address)
         implements Operation<DomainTopic, ShowServers.Shown> {
     /**
+     * The result.
+     *
      * @param servers absent unless they are configured, and the address has a domain
      */
     public record Shown(Optional<DomainName> domain, Optional<MailServers> servers) {}

@@ -41,6 +41,8 @@ public record ChangeSender(
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
         implements Operation<MailboxTopic, ChangeSender.Changed> {
     /**
+     * The result.
+     *
      * @param wasNoSender whether there was nothing to remove
      */
     public record Changed(boolean wasNoSender) {}

@@ -25,6 +25,8 @@ public record RevokeRight(
         @Argument(label = "KEY", text = "From 'mailbox shares'.") String key)
         implements Operation<MailboxTopic, RevokeRight.Revoked> {
     /**
+     * The result.
+     *
      * @param found false if nothing has this key
      */
     public record Revoked(boolean found) {}

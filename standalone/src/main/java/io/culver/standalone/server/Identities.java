@@ -56,7 +56,9 @@ final class Identities {
                 directory.isEmpty() ? IdentitySources.NONE.passwords() : directory.get();
         return new IdentitySources(
                 methods(settings, clock, closers),
-                ldap.hasAllUsers() ? passwords : passwords::verify,
+                ldap.hasAllUsers()
+                        ? passwords
+                        : (user, password) -> passwords.verify(user, password),
                 directory.filter(_ -> ldap.addAccounts()).map(IdentitySources.Users.class::cast));
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What Outlook, Apple's programs and webmail do, and what Culver takes it for. */
 class TodaysProgramsTest extends JmapFixture {
-    private Path lessons;
+    private Path lessons = Path.of("");
 
     @Override
     Map<String, Object> settings(Path data) throws IOException {
@@ -225,9 +225,9 @@ class TodaysProgramsTest extends JmapFixture {
     @Test
     void aDraftMayDeviateAsProgramsDo() {
         String draft =
-                "mailboxIds: {%s: true}, keywords: {'$draft': true, '$seen': null}, 'header:Return-Path:asText': 'a@b', attachments: [{partId: '2', size: 4, blobId: '%s'}]";
-        assertEquals(
-                "", ada.tryCreate("Email", draft.formatted(ada.id("Drafts"), ada.upload("%PDF"))));
+                "mailboxIds: {%s: true}, keywords: {'$draft': true, '$seen': null}, 'header:Return-Path:asText': 'a@b', attachments: [{partId: '2', size: 4, blobId: '%s'}]"
+                        .formatted(ada.id("Drafts"), ada.upload("%PDF"));
+        assertEquals("", ada.tryCreate("Email", draft));
     }
 
     @Test
