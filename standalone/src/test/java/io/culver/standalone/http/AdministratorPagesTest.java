@@ -216,7 +216,8 @@ class AdministratorPagesTest extends JmapFixture {
 
         Answer page = own.get("/accounts/undelete");
         assertSays(page, "can be restored until", "Another account has this name now");
-        assertLacks(page, "erased@", ada.name(), "other-domain", "name=reused");
+        assertLacks(page, "erased@", ada.name(), "other-domain", "undelete?name=reused");
+        assertTrue(page.body().contains("undelete?name="));
         assertSays(own.post(Browser.form(page, eve)), "The account is back");
         assertLacks(own.get("/accounts/undelete"), eve);
     }

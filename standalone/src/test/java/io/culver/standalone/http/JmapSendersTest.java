@@ -84,9 +84,9 @@ class JmapSendersTest extends SendingFixture {
         assertEquals("forbiddenFrom", sendAs(addNamed(bob.name()), team));
         assertEquals("", sendAs(robert, team));
         assertEquals(List.of("", "Team"), robert.call("Identity/get", "").findValuesAsText("name"));
-        assertEquals("OK " + team + "," + robert.name(), sendersForPostfix(team));
+        assertEquals("OK " + robert.name(), sendersForPostfix(team));
         api.call(root, "account disable", "account", robert.name()).ok();
-        assertEquals("OK " + team, sendersForPostfix(team));
+        assertEquals("NOTFOUND ", sendersForPostfix(team));
     }
 
     @Test

@@ -181,7 +181,8 @@ class SingleSignOnTest {
         assertEquals(200, signOn().status());
         assertEquals(List.of("Sent"), seenBy(bob));
         // A token that is not meant for UserInfo has the last word.
-        assertEquals(List.of("Drafts"), seenAfter(bob, verified(bob)));
+        assertEquals(List.of(), seenAfter(bob, verified(bob)));
+        assertEquals(List.of("Drafts"), seenAfter(bob, verified(bob, "groups", List.of())));
     }
 
     private void share(String owner, String mailbox, String with) {

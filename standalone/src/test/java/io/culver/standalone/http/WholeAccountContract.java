@@ -58,6 +58,8 @@ abstract class WholeAccountContract {
                     "moved-XYZ",
                     "intents/SLICE", // only while an operation runs
                     "arriving-XYZ",
+                    "journal-former-XYZ", // only of deleted accounts
+                    "left-XYZ",
                     "hold-XYZ",
                     "lingering-hold-XYZ",
                     "restored-XYZ",
