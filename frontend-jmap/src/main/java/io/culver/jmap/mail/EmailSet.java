@@ -181,7 +181,8 @@ final class EmailSet {
     }
 
     static <T> Set<T> members(Given set, Function<Given, T> member) {
-        List<Given> present = set.properties().filter(it -> !isRemoval(it)).toList();
+        // False stays refused: it looks like a patch, but would remove all other members.
+        List<Given> present = set.properties().filter(it -> !it.json().isNull()).toList();
         present.forEach(EmailSet::requireTrue);
         return present.stream()
                 .map(entry ->
@@ -190,7 +191,7 @@ final class EmailSet {
                 .collect(Collectors.toSet());
     }
 
-    /** Deviates from RFC 8621 §4.1.1: programs send false, and both values also in a whole set. */
+    /** Deviates from RFC 8621 §4.1.1: programs send false. */
     private static boolean isRemoval(Given value) {
         return value.json().isNull() || value.json().equals(BooleanNode.FALSE);
     }

@@ -106,7 +106,7 @@ class JmapCreationTest extends JmapFixture {
                     textBody: [{partId: 't', type: 'text/html'}] | textBody
                     htmlBody: [{partId: 't'}, {partId: 't'}] | htmlBody
                     bodyStructure: {partId: 't'}, attachments: [] | attachments
-                    keywords: {a: 'yes'}, receivedAt: 'soon' | receivedAt keywords
+                    keywords: {a: false}, receivedAt: 'soon' | receivedAt keywords
                     """)
     void refusesWhatIsAmbiguousOrAddsAField(String properties, String names) {
         String before = ada.state();
