@@ -69,7 +69,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Sites       | any     | | Steer ListChanges Confirm FetchAccount FetchSnapshot
             culver.mailbox.v1.Sites       | any     | | FetchAccounts
             culver.mailbox.v1.Sites       | any     | | FetchContents FetchRow ListKeys Compare MarkRescued Survey
-            culver.mailbox.v1.Following   | any     | | Follow OpenAccount
+            culver.mailbox.v1.Following   | any     | | Follow OpenAccount SealPassword
             culver.mailbox.v1.SessionAdministration | any     | | ListSessions EndSessions
             culver.mailbox.v1.LoginAdministration | any     | | AddAppPassword ListAppPasswords
             culver.mailbox.v1.LoginAdministration | any     | | RevokeAppPassword SetSecondFactor ListLogins
