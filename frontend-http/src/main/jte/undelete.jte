@@ -31,11 +31,11 @@
                                 @endif
                             </div>
                         </div>
-                        @if(mayRestore)
-                            @template.part.button(v, Link.to("/accounts/erase", "name", it.account(), "id", it.id()), "accounts.erase", it.account().value())
-                        @endif
                         @if(mayRestore && isLast && !it.nameTaken())
                             @template.part.button(v, Link.to("/accounts/undelete", "name", it.account()), "past.restore", it.account().value(), "outline-primary")
+                        @endif
+                        @if(mayRestore)
+                            @template.part.button(v, Link.to("/accounts/erase", "name", it.account(), "id", it.id()), "accounts.erase", it.account().value())
                         @endif
                     </li>
                 @endfor
