@@ -311,7 +311,7 @@ class JmapCoreTest extends JmapFixture {
                     Email/get          | ids: ['a b']                                | invalidArguments
                     Email/get          | properties: ['colour']                      | invalidArguments
                     Email/get          | properties: ['header:From:asDate']          | invalidArguments
-                    Email/get          | properties: ['header:Received:asText']      | invalidArguments
+                    Email/get          | properties: ['header:Received:asURLs']      | invalidArguments
                     Email/get          | bodyProperties: ['header:a:all:asText']     | invalidArguments
                     Mailbox/get        | properties: ['colour']                      | invalidArguments
                     Email/changes      | sinceState: 'a', maxChanges: 0              | invalidArguments
