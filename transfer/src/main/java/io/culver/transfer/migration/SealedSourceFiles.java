@@ -1,14 +1,9 @@
 package io.culver.transfer.migration;
 
 import io.culver.model.AccountId;
-import io.culver.proto.IdCodec;
-import io.culver.proto.mailbox.v1.FollowingGrpc;
-import io.culver.proto.mailbox.v1.SealPasswordRequest;
+import io.culver.transfer.grpc.PasswordSealing;
 import io.grpc.Channel;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -22,25 +17,7 @@ public record SealedSourceFiles(SourceFiles files, Channel node) implements Sour
 
     @Override
     public void put(AccountId account, FollowSource.Recorded source) throws IOException {
-        files.put(account, source.withPassword(it -> seal(account, it)));
-    }
-
-    private String seal(AccountId account, String password) {
-        var request =
-                SealPasswordRequest.newBuilder()
-                        .setAccountId(IdCodec.encode(account))
-                        .setPassword(password);
-        try {
-            return FollowingGrpc.newBlockingStub(node)
-                    .withDeadlineAfter(Duration.ofMinutes(1))
-                    .sealPassword(request.build())
-                    .getPassword();
-        } catch (StatusRuntimeException failure) {
-            if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return password; // a node before 0.6
-            }
-            throw failure;
-        }
+        files.put(account, source.withPassword(it -> PasswordSealing.seal(node, account, it)));
     }
 
     @Override
