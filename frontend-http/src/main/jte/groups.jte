@@ -4,6 +4,7 @@
 @import io.culver.model.GroupName
 @import io.culver.model.LoginName
 @import io.culver.node.group.AddToGroup
+@import io.culver.node.group.DeleteGroup
 @import io.culver.node.group.ListGroups
 @import io.culver.node.group.RemoveFromGroup
 @import java.util.List
@@ -20,6 +21,9 @@
             @for(var it : page.users())
                 @template.part.removable(v, t.name(it), Link.to("/groups/remove", "group", group, "removed", it), it.value(), v.administers(RemoveFromGroup.class))
             @endfor
+            @if(group.isPresent() && page.users().isEmpty() && page.next().isEmpty() && !v.form().has("after"))
+                @template.part.removable(v, t.say("groups.abandoned"), Link.to("/groups/delete", "group", group), null, v.administers(DeleteGroup.class), "groups.delete")
+            @endif
         </ul>
         @if(page.groups().isEmpty() && page.users().isEmpty())@template.part.empty(v, "sharing.none")@endif
         @template.part.more(v, page.next(), Link.to("/groups", "group", group))

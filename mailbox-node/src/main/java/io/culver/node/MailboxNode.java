@@ -218,7 +218,7 @@ public final class MailboxNode implements AutoCloseable {
         files = FileTopic.of(core);
         tasks = TaskTopic.of(core, access, files.files(), dispatcher, process.data());
         groups = GroupTopic.of(core, access.access());
-        domains = DomainTopic.of(core, access, files.files(), groups.index(), declaredRows());
+        domains = DomainTopic.of(core, access, files.files(), groups, declaredRows());
         past = PastTopic.of(core, access, consent);
         expiry = ExpiryTopic.of(core, settings.standardExpiry());
         listing = ListingTopic.of(core, access, walks.accounts().jobs());

@@ -164,10 +164,24 @@ public final class Groups {
     }
 
     private void add(GroupName group, DirectoryEntry user) {
+        add(group, user.account(), user.login());
+    }
+
+    private void add(GroupName group, AccountId user, LoginName login) {
+        register(group);
+        records.put(usersOf(group), new SharingRecords.Owner(user, login));
+        records.put(groupsOf(user), record(group));
+    }
+
+    /** Lets the erasure of its domain find a group, also if it never gets a user. */
+    public void register(GroupName group) {
         addToIndex(group);
         records.put(ALL, record(group));
-        records.put(usersOf(group), new SharingRecords.Owner(user.account(), user.login()));
-        records.put(groupsOf(user.account()), record(group));
+    }
+
+    /** Makes the negative rights of all groups apply to a user, who may be deleted. */
+    public void keepOut(AccountId user, LoginName login) {
+        add(GroupName.UNKNOWN, user, login);
     }
 
     /**
@@ -336,7 +350,8 @@ public final class Groups {
                                 (first, _) -> first));
     }
 
-    private boolean hasUsers(GroupName group) {
+    /** Only in this spelling. */
+    public boolean hasUsers(GroupName group) {
         return !records.owners(List.of(usersOf(group)), 1).isEmpty();
     }
 

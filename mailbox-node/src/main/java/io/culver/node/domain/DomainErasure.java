@@ -1,21 +1,19 @@
 package io.culver.node.domain;
 
 import io.culver.accounts.directory.Accounts;
-import io.culver.accounts.directory.Groups;
 import io.culver.accounts.hosting.GroupAddresses;
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DeletionIndex;
 import io.culver.accounts.store.DirectoryEntry;
-import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.node.access.Dismissals;
 import io.culver.node.api.ListIndex;
-import io.culver.node.mailbox.GivenShares;
+import io.culver.node.group.GroupErasure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +29,7 @@ public record DomainErasure(
         Accounts accounts,
         GroupAddresses addresses,
         Dismissals dismissals,
-        GivenShares shares,
+        GroupErasure groups,
         ListIndex groupIndex,
         DeletionIndex deletionIndex) {
     /** Of each list in a result, and of the index's page that is read. */
@@ -41,15 +39,17 @@ public record DomainErasure(
      * The outcome.
      *
      * @param dismissed the administrators and the support who have lost the domain
-     * @param groups up to 100 that stay, as they still have users
+     * @param groups always empty, as no group stays
      * @param deletedAccounts up to 100 that can still be undeleted
      * @param catchAll the account of another domain that still gets its mail for unknown names
+     * @param groupsHadUsers if so, these are now in the group {@code (unknown)}
      */
     public record Erased(
             List<LoginName> dismissed,
             List<GroupName> groups,
             List<LoginName> deletedAccounts,
-            Optional<LoginName> catchAll) {}
+            Optional<LoginName> catchAll,
+            boolean groupsHadUsers) {}
 
     /** Changes nothing while the domain has accounts. Can be repeated. */
     Optional<Erased> run(DomainName domain) {
@@ -63,9 +63,10 @@ public record DomainErasure(
         return Optional.of(
                 new Erased(
                         dismissals.takeAway(domain),
-                        eraseGroups(domain),
+                        List.of(),
                         setAside(domain),
-                        catchAll));
+                        catchAll,
+                        eraseGroups(domain)));
     }
 
     private boolean isIn(DomainName domain, DirectoryEntry entry) {
@@ -89,20 +90,13 @@ public record DomainErasure(
         return false;
     }
 
-    /** Returns the groups that stay. Dissolving one with users would lift its negative rights. */
-    private List<GroupName> eraseGroups(DomainName domain) {
-        Groups groups = accounts.groups();
-        List<GroupName> kept = new ArrayList<>();
+    /** Returns whether some group still had users. */
+    private boolean eraseGroups(DomainName domain) {
+        boolean hadUsers = false;
         for (GroupName group : groupsOf(domain)) {
-            if (groups.accounts(group).keySet().stream().allMatch(this::isErased)) {
-                group.spellings().forEach(it -> shares.end(SharingRecords.group(it)));
-                addresses.removeAll(group);
-                groups.erase(group);
-            } else if (kept.size() < NAMES) {
-                kept.add(group);
-            }
+            hadUsers |= groups.run(group);
         }
-        return kept;
+        return hadUsers;
     }
 
     private List<GroupName> groupsOf(DomainName domain) {
@@ -113,15 +107,6 @@ public record DomainErasure(
                         .everyName()
                         .filter(it -> DomainName.of(it.identifier()).equals(wanted))
                         .toList();
-    }
-
-    /** Such an account leaves its groups only in the last step of its erasure. */
-    private boolean isErased(AccountId user) {
-        return domains.directory()
-                .findDeletion(user)
-                .filter(it -> !accounts.deletion().isRestorable(it))
-                .filter(it -> accounts.deletion().findLive(it).isEmpty())
-                .isPresent();
     }
 
     /** Hides the deleted accounts from the next holder, and returns some. */

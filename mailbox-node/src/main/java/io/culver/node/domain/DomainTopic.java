@@ -15,11 +15,10 @@ import io.culver.node.access.Administrators;
 import io.culver.node.access.ConsoleConfig;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Journal;
-import io.culver.node.api.ListIndex;
 import io.culver.node.api.StoredFiles;
 import io.culver.node.api.Topic;
 import io.culver.node.event.EventTopic;
-import io.culver.node.mailbox.MailboxTopic;
+import io.culver.node.group.GroupTopic;
 import io.culver.node.record.DeclaredRows;
 import io.micrometer.core.instrument.Gauge;
 import java.time.Duration;
@@ -67,7 +66,7 @@ public record DomainTopic(
             MailboxService core,
             AccessTopic access,
             StoredFiles files,
-            ListIndex groupIndex,
+            GroupTopic groups,
             DeclaredRows rows) {
         Registry registry = core.accounts().store().registry();
 
@@ -83,8 +82,8 @@ public record DomainTopic(
                         core.accounts().accounts(),
                         core.accounts().caches().addresses(),
                         access.dismissals(),
-                        MailboxTopic.givenShares(core),
-                        groupIndex,
+                        groups.erasure(),
+                        groups.index(),
                         new DeletionIndex(core.accounts().store().registry())),
                 rows,
                 access.events(),

@@ -2,7 +2,6 @@ package io.culver.node.domain;
 
 import io.culver.accounts.hosting.SuspendedDomains;
 import io.culver.model.DomainName;
-import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -98,8 +97,9 @@ public record RemoveDomain(
                 .ifPresent(it ->
                         out.note(it + " still gets its mail for unknown names: see account alias"));
         erased.dismissed().forEach(it -> out.line("administrator %s has lost the domain", it));
-        for (GroupName group : erased.groups()) {
-            out.note("group " + group.value() + " still has users: remove them, and repeat this");
+        if (erased.groupsHadUsers()) {
+            out.note(
+                    "the users of its groups are now in the group (unknown), so that negative rights still apply to them");
         }
         for (LoginName name : erased.deletedAccounts()) {
             out.note("only those with all domains can still undelete " + name + ": see site erase");

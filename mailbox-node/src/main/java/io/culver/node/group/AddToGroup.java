@@ -21,14 +21,21 @@ import java.util.Set;
 public record AddToGroup(
         @Argument(label = "GROUP", text = "The name of the group.") GroupName group,
         @Argument(label = "USER", text = "Login names.", repeats = true) LoginName user)
-        implements Operation<GroupTopic, Operation.Done> {
+        implements Operation<GroupTopic, AddToGroup.Added> {
+    /**
+     * The result.
+     *
+     * @param inherits whether the group had no users, but shares or addresses
+     */
+    public record Added(boolean inherits) {}
+
     @Override
     public Audit audit() {
         return Audit.of("add-to-group").withAccount(user).withGroup(group);
     }
 
     @Override
-    public Done run(Call<GroupTopic> on) {
+    public Added run(Call<GroupTopic> on) {
         if (!on.topic().addresses().of(group).isEmpty()) {
             Set<AccountId> users =
                     on.accounts().groups().accounts(group, GroupLimits.MEMBERS).keySet();
@@ -36,10 +43,17 @@ public record AddToGroup(
                 throw AddGroupAddress.tooManyUsers();
             }
         }
+        boolean inherits = on.topic().erasure().isAbandoned(group);
         on.accounts().setMember(group, user, true);
-        return new Done();
+        return new Added(inherits);
     }
 
     @Override
-    public void print(Done done, Output out) {}
+    public void print(Added result, Output out) {
+        if (result.inherits()) {
+            out.note(
+                    user
+                            + " gets the shares or addresses that this group had already; to start without them, run 'group remove' and 'group delete'");
+        }
+    }
 }

@@ -8,11 +8,13 @@ import io.culver.node.access.Access;
 import io.culver.node.api.Commands;
 import io.culver.node.api.ListIndex;
 import io.culver.node.api.Topic;
+import io.culver.node.mailbox.MailboxTopic;
 import java.util.List;
 import java.util.Map;
 
 /** Groups of users. */
-public record GroupTopic(Access access, GroupAddresses addresses, ListIndex index)
+public record GroupTopic(
+        Access access, GroupAddresses addresses, GroupErasure erasure, ListIndex index)
         implements Topic {
     public static final Commands<GroupTopic> COMMANDS =
             new Commands<>(
@@ -20,6 +22,7 @@ public record GroupTopic(Access access, GroupAddresses addresses, ListIndex inde
                             AddToGroup.class,
                             ListGroups.class,
                             RemoveFromGroup.class,
+                            DeleteGroup.class,
                             AddGroupAddress.class,
                             ListGroupAddresses.class,
                             ShowAddress.class,
@@ -34,6 +37,11 @@ public record GroupTopic(Access access, GroupAddresses addresses, ListIndex inde
         return new GroupTopic(
                 access,
                 core.accounts().caches().addresses(),
+                new GroupErasure(
+                        core.accounts().accounts(),
+                        core.accounts().store().directory(),
+                        core.accounts().caches().addresses(),
+                        MailboxTopic.givenShares(core)),
                 new ListIndex(
                         "group-index",
                         Release.V0_4,

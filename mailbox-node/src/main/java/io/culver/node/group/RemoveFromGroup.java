@@ -18,18 +18,30 @@ import io.culver.node.api.Right;
 public record RemoveFromGroup(
         @Argument(label = "GROUP", text = "The name of the group.") GroupName group,
         @Argument(label = "USER", text = "Login names.", repeats = true) LoginName user)
-        implements Operation<GroupTopic, Operation.Done> {
+        implements Operation<GroupTopic, RemoveFromGroup.Removed> {
+    /**
+     * The result.
+     *
+     * @param abandoned whether the group now has no users, but shares or addresses
+     */
+    public record Removed(boolean abandoned) {}
+
     @Override
     public Audit audit() {
         return Audit.of("remove-from-group").withAccount(user).withGroup(group);
     }
 
     @Override
-    public Done run(Call<GroupTopic> on) {
+    public Removed run(Call<GroupTopic> on) {
         on.accounts().setMember(group, user, false);
-        return new Done();
+        return new Removed(on.topic().erasure().isAbandoned(group));
     }
 
     @Override
-    public void print(Done done, Output out) {}
+    public void print(Removed result, Output out) {
+        if (result.abandoned()) {
+            out.note(
+                    "the group is empty, and keeps its shares and addresses for its next users; 'group delete' ends them");
+        }
+    }
 }

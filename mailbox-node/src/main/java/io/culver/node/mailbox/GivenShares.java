@@ -1,5 +1,6 @@
 package io.culver.node.mailbox;
 
+import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Request;
@@ -7,8 +8,10 @@ import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.Parallel;
 import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
+import io.culver.model.AclEntry;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Rights;
@@ -16,6 +19,7 @@ import io.culver.model.RightsChange;
 import io.culver.storage.WritePermit;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -28,13 +32,39 @@ public record GivenShares(
      * @param grantee as of {@link SharingRecords#user}
      */
     public void end(AccountId grantee) {
+        end(grantee, _ -> true);
+    }
+
+    /** The same, but negative rights stay. */
+    public void endPositive(AccountId grantee) {
+        end(grantee, it -> !it.isNegative());
+    }
+
+    /** Whether some account gives rights to the grantee, or may do so once it can be read again. */
+    public boolean exist(AccountId grantee) {
+        return records.owners(List.of(grantee), AccountLimits.SHARING_ACCOUNTS).stream()
+                .anyMatch(it -> mayGive(it.account(), grantee));
+    }
+
+    private boolean mayGive(AccountId account, AccountId grantee) {
+        try {
+            return AclIdentifiers.shares(owners.owner(account).currentOutline())
+                    .users()
+                    .contains(grantee);
+        } catch (MailException failure) {
+            return failure.error() != MailError.NO_SUCH_ACCOUNT;
+        }
+    }
+
+    private void end(AccountId grantee, Predicate<AclEntry> ends) {
         if (copy.isHeld()) {
             return;
         }
         WritePermit permit = WritePermit.current();
         for (SharingRecords.Owner owner : records.owners(List.of(grantee), Integer.MAX_VALUE)) {
             // The thread that removes an account could still commit after a demotion.
-            Supplier<Boolean> ending = () -> permit.get(() -> endAt(owner.account(), grantee));
+            Supplier<Boolean> ending =
+                    () -> permit.get(() -> endAt(owner.account(), grantee, ends));
             if (Parallel.begin(threads, ending).get()) {
                 records.delete(grantee, owner.account());
             }
@@ -42,7 +72,7 @@ public record GivenShares(
     }
 
     /** Returns false if the account accepts no changes, which must not hold up an erasure. */
-    private boolean endAt(AccountId account, AccountId grantee) {
+    private boolean endAt(AccountId account, AccountId grantee, Predicate<AclEntry> ends) {
         try {
             if (owners.statuses().of(account) != Head.Status.OPEN) {
                 return false;
@@ -50,7 +80,7 @@ public record GivenShares(
             AccountOwner owner = owners.owner(account);
             List<Request> requests =
                     owner.currentOutline().mailboxes().stream()
-                            .flatMap(it -> ending(it, grantee))
+                            .flatMap(it -> ending(it, grantee, ends))
                             .toList();
             if (!requests.isEmpty()) {
                 owner.executeAll(requests);
@@ -65,9 +95,11 @@ public record GivenShares(
         }
     }
 
-    private static Stream<Request> ending(MailboxState mailbox, AccountId grantee) {
+    private static Stream<Request> ending(
+            MailboxState mailbox, AccountId grantee, Predicate<AclEntry> ends) {
         var none = new RightsChange.Replace(Rights.NONE);
         return mailbox.acl().entries().stream()
+                .filter(ends)
                 .filter(it -> SharingRecords.user(it.identifier()).equals(grantee))
                 .map(it ->
                         new Request.SetAcl(mailbox.name(), it.identifier(), it.isNegative(), none));

@@ -92,6 +92,9 @@ public final class AclIdentifiers {
                     MailError.CANNOT,
                     "No mailbox can be listed below this login name; rename the account");
         }
+        if (user instanceof AclIdentifier.Group(var group) && !groups.hasUsers(group)) {
+            groups.register(group);
+        }
         sharing.put(
                 SharingRecords.user(user),
                 new SharingRecords.Owner(owner, name, state.isSharedAccount()));

@@ -181,4 +181,65 @@ class LingeringAccessTest extends JmapFixture {
         as("account bring-back", "account", ada.name(), "losses", List.of(loss));
         assertEquals(1, ada.mailbox("INBOX").path("totalEmails").asInt());
     }
+
+    @Test
+    void aDeletedGroupLeavesNothingToItsNamesake() {
+        JmapUser next = JmapUser.add(api, root);
+        as(
+                "mailbox share",
+                "account",
+                ada.name(),
+                "mailbox",
+                "INBOX",
+                "with",
+                "$board",
+                "rights",
+                "lr");
+        assertTrue(
+                as("group add", "group", "board", "user", next.name())
+                        .path("inherits")
+                        .asBoolean());
+        assertTrue(api.call(root, "group delete", "group", "board").body().contains("has users"));
+        assertTrue(
+                as("group remove", "group", "board", "user", next.name())
+                        .path("abandoned")
+                        .asBoolean());
+
+        as("group delete", "group", "board");
+
+        assertFalse(
+                as("group add", "group", "board", "user", next.name())
+                        .path("inherits")
+                        .asBoolean());
+        assertEquals(0, as("mailbox shares", "account", next.name()).path("received").size());
+    }
+
+    @Test
+    void theGroupsOfAnErasedDomainGiveNothingAndStillExclude() {
+        String outsider = JmapUser.add(api, root).name();
+        as("group add", "group", "staff@gone.example", "user", outsider);
+        for (String it : List.of("$staff@gone.example", "$unused@gone.example")) {
+            as(
+                    "mailbox share",
+                    "account",
+                    ada.name(),
+                    "mailbox",
+                    "INBOX",
+                    "with",
+                    it,
+                    "rights",
+                    "lr");
+        }
+        ada.imap("SETACL Sent " + outsider + " lr", "SETACL Sent -$staff@gone.example lr");
+
+        as("domain remove", "domain", "gone.example");
+
+        assertEquals(
+                0,
+                as("mailbox rights", "account", ada.name(), "mailbox", "INBOX")
+                        .path("shares")
+                        .size());
+        assertEquals(0, as("group list", "group", "staff@gone.example").path("users").size());
+        assertEquals(0, as("mailbox shares", "account", outsider).path("received").size());
+    }
 }

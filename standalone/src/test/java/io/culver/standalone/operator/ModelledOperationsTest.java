@@ -31,7 +31,7 @@ public class ModelledOperationsTest {
                     "sets limits that the model never reaches: DomainsTest",
                     "account quota, domain add, domain recount, domain set",
                     "the model has no groups, and one form of names: MoveAccountTest, NameFormCommandTest",
-                    "account names, account shared, group add, group remove",
+                    "account names, account shared, group add, group remove, group delete",
                     "needs an account that follows another server: KeepUidsTest",
                     "account uidls",
                     "needs the history of a standby: StandbyTest",

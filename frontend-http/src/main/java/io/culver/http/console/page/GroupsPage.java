@@ -9,6 +9,7 @@ import io.culver.model.LoginName;
 import io.culver.node.api.Operation;
 import io.culver.node.group.AddGroupAddress;
 import io.culver.node.group.AddToGroup;
+import io.culver.node.group.DeleteGroup;
 import io.culver.node.group.ListGroupAddresses;
 import io.culver.node.group.ListGroups;
 import io.culver.node.group.RemoveFromGroup;
@@ -32,6 +33,10 @@ final class GroupsPage {
                     Route.post(
                             "/groups/remove",
                             visit -> change(visit, "group", "removed", RemoveFromGroup::new),
+                            GroupsPage::show),
+                    Route.post(
+                            "/groups/delete",
+                            Confirmation.before("group", "group", GroupsPage::delete),
                             GroupsPage::show),
                     Route.post(
                             "/groups/add-address",
@@ -71,6 +76,11 @@ final class GroupsPage {
         }
     }
 
+    private static Response delete(Visit visit) {
+        var _ = visit.run(new DeleteGroup(visit.form().requiredTyped("group", GroupName::parse)));
+        return visit.done("/groups", "saved");
+    }
+
     private static Response removeAddress(Visit visit) {
         return change(visit, "group", "removed", RemoveGroupAddress::new);
     }
@@ -81,10 +91,12 @@ final class GroupsPage {
             String userField,
             BiFunction<GroupName, LoginName, Operation<?, ?>> operation) {
         GroupName group = visit.form().requiredTyped(groupField, GroupName::parse);
-        var _ =
+        Object result =
                 visit.run(
                         operation.apply(
                                 group, visit.form().requiredTyped(userField, LoginName::new)));
-        return Response.seeOther(Link.to("/groups", "group", group, "done", "saved"));
+        boolean inherits = result instanceof AddToGroup.Added added && added.inherits();
+        return Response.seeOther(
+                Link.to("/groups", "group", group, "done", inherits ? "group-inherits" : "saved"));
     }
 }

@@ -1,0 +1,48 @@
+package io.culver.node.group;
+
+import io.culver.model.GroupName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+
+/** Can be repeated. Fails with {@code CANNOT} while the group has users. */
+@Description(
+        name = "group delete",
+        right = Right.ACCOUNTS,
+        text = {
+            "Deletes a group without users, with its addresses and all rights that were given to it.",
+            "Until then, whoever is added to the group gets these."
+        })
+public record DeleteGroup(
+        @Argument(label = "GROUP", text = "The name of the group.") GroupName group)
+        implements Operation<GroupTopic, Operation.Done> {
+    @Override
+    public Audit audit() {
+        return Audit.of("delete-group").withGroup(group);
+    }
+
+    @Override
+    public Done run(Call<GroupTopic> on) {
+        if (group.equals(GroupName.UNKNOWN)) {
+            throw new MailException(MailError.CANNOT, "this group is built in");
+        }
+        if (on.topic().erasure().hasLiveUsers(group)) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "the group has users: first take them out with 'group remove'");
+        }
+        var _ = on.topic().erasure().run(group);
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line("group %s deleted", group.value());
+    }
+}

@@ -1,0 +1,70 @@
+package io.culver.node.group;
+
+import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.directory.Groups;
+import io.culver.accounts.hosting.GroupAddresses;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.SharingRecords;
+import io.culver.model.AccountId;
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
+import io.culver.node.mailbox.GivenShares;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Ends a group, so that a later one with its name inherits nothing. */
+public record GroupErasure(
+        Accounts accounts,
+        AccountDirectory directory,
+        GroupAddresses addresses,
+        GivenShares shares) {
+    /**
+     * Whether a group has no user who can log in, but has shares or addresses that its next user
+     * would get.
+     */
+    boolean isAbandoned(GroupName group) {
+        return !hasLiveUsers(group)
+                && (!addresses.of(group).isEmpty()
+                        || group.spellings().stream()
+                                .map(SharingRecords::group)
+                                .anyMatch(shares::exist));
+    }
+
+    boolean hasLiveUsers(GroupName group) {
+        // The first user usually decides, and a group can be large.
+        return hasLiveUsers(group, 1) || hasLiveUsers(group, Integer.MAX_VALUE);
+    }
+
+    private boolean hasLiveUsers(GroupName group, int limit) {
+        return accounts.groups().accounts(group, limit).keySet().stream()
+                .anyMatch(it -> directory.findDeletion(it).isEmpty());
+    }
+
+    /**
+     * Can be repeated. Leaving the group would lift its negative rights, so its users join {@link
+     * GroupName#UNKNOWN}.
+     *
+     * @return whether it had such users
+     */
+    public boolean run(GroupName group) {
+        Groups groups = accounts.groups();
+        Map<AccountId, LoginName> users = new HashMap<>(groups.accounts(group));
+        users.keySet().removeIf(this::isErased);
+        Consumer<AccountId> endShares = users.isEmpty() ? shares::end : shares::endPositive;
+        group.spellings().stream().map(SharingRecords::group).forEach(endShares);
+        addresses.removeAll(group);
+        users.forEach(groups::keepOut);
+        group.spellings().forEach(groups::erase);
+        return !users.isEmpty();
+    }
+
+    /** Such an account leaves its groups only in the last step of its erasure. */
+    private boolean isErased(AccountId user) {
+        return directory
+                .findDeletion(user)
+                .filter(it -> !accounts.deletion().isRestorable(it))
+                .filter(it -> accounts.deletion().findLive(it).isEmpty())
+                .isPresent();
+    }
+}
