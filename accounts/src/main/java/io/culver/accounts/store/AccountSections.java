@@ -175,6 +175,14 @@ public final class AccountSections {
                     Fate.ofAccount(
                             SHIPPED, Fate.Pack.DROPPED, RETAINED, SKIPPED, Erasure.WITH_LOG));
 
+    public static final Section ALIASES_IN =
+            new Section(
+                    "journal-aliases PART DOMAIN",
+                    "id of an account, and its alias unless it is deleted",
+                    "none: the index of the aliases that accounts of other domains have",
+                    new Bound("a 32nd of such aliases in the domain", "those that were removed"),
+                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the alias")));
+
     public static final Section DELETED_AS =
             new Section(
                     "deleted-as ID",
@@ -213,7 +221,8 @@ public final class AccountSections {
                     DELETED_AS,
                     DELETED_IN,
                     FORMER,
-                    LEFT);
+                    LEFT,
+                    ALIASES_IN);
 
     private AccountSections() {}
 }

@@ -29,6 +29,7 @@ public record DomainErasure(
         Accounts accounts,
         GroupAddresses addresses,
         Dismissals dismissals,
+        AliasErasure aliases,
         GroupErasure groups,
         ListIndex groupIndex,
         DeletionIndex deletionIndex) {
@@ -41,7 +42,8 @@ public record DomainErasure(
      * @param dismissed the administrators and the support who have lost the domain
      * @param groups always empty, as no group stays
      * @param deletedAccounts up to 100 that can still be undeleted
-     * @param catchAll the account of another domain that still gets its mail for unknown names
+     * @param catchAll always absent, as no alias stays
+     * @param aliases how many the accounts of other domains have lost
      * @param groupsHadUsers if so, these are now in the group {@code (unknown)}
      */
     public record Erased(
@@ -49,6 +51,7 @@ public record DomainErasure(
             List<GroupName> groups,
             List<LoginName> deletedAccounts,
             Optional<LoginName> catchAll,
+            int aliases,
             boolean groupsHadUsers) {}
 
     /** Changes nothing while the domain has accounts. Can be repeated. */
@@ -57,15 +60,14 @@ public record DomainErasure(
             return Optional.empty();
         }
         addresses.removeAll(domain);
-        // Other aliases could be found only by reading all accounts.
-        Optional<LoginName> catchAll =
-                domains.directory().find(new LoginName("@" + domain)).map(DirectoryEntry::login);
+
         return Optional.of(
                 new Erased(
                         dismissals.takeAway(domain),
                         List.of(),
                         setAside(domain),
-                        catchAll,
+                        Optional.empty(),
+                        aliases.run(domain),
                         eraseGroups(domain)));
     }
 

@@ -4,6 +4,7 @@ import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.hosting.SuspendedDomains;
 import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.store.DeletionIndex;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.StoreCopy;
@@ -82,6 +83,11 @@ public record DomainTopic(
                         core.accounts().accounts(),
                         core.accounts().caches().addresses(),
                         access.dismissals(),
+                        new AliasErasure(
+                                core.accounts().domains(),
+                                core.accounts().accounts(),
+                                registry,
+                                core.node().peers()),
                         groups.erasure(),
                         groups.index(),
                         new DeletionIndex(core.accounts().store().registry())),
@@ -98,10 +104,18 @@ public record DomainTopic(
     @Override
     public List<Round> rounds() {
         return List.of(
+                erasure.aliases().round(),
                 Round.every(Journal.BETWEEN_EXPIRIES, "old-audit-lines", this::expire),
                 Round.every(DomainLimits.BETWEEN_SETTLINGS, "ledgers", this::settle)
                         .lengthy()
                         .firstAfter(DomainLimits.BETWEEN_SETTLINGS));
+    }
+
+    @Override
+    public void erase(DirectoryEntry account) {
+        if (!copy.isHeld()) { // a standby gets the rows from its primary
+            erasure.aliases().forget(account);
+        }
     }
 
     private void settle(Pass pass) {

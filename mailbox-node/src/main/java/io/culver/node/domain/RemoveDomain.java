@@ -24,7 +24,7 @@ import java.util.Optional;
         takesLong = true,
         text = {
             "Removes the standard quota, the limits, the brand, the audit lines and the receivers of a domain. Its accounts stay.",
-            "A domain without accounts is erased: it also loses its administrators, its support, the addresses of groups in it, and its groups without users."
+            "A domain without accounts is erased: it also loses its administrators, its support, its groups, and the addresses that other groups and accounts have in it."
         })
 public record RemoveDomain(
         @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain)
@@ -92,10 +92,13 @@ public record RemoveDomain(
     }
 
     private static void print(DomainErasure.Erased erased, Output out) {
-        out.note("it has no accounts, and is erased; aliases that other accounts have in it stay");
-        erased.catchAll()
-                .ifPresent(it ->
-                        out.note(it + " still gets its mail for unknown names: see account alias"));
+        out.note("it has no accounts, so all else that names it is erased");
+        if (erased.aliases() > 0) {
+            out.note(
+                    "aliases removed from accounts of other domains: "
+                            + erased.aliases()
+                            + "; the audit log names each");
+        }
         erased.dismissed().forEach(it -> out.line("administrator %s has lost the domain", it));
         if (erased.groupsHadUsers()) {
             out.note(

@@ -100,7 +100,7 @@ class ScansTest {
 
     /** As rounds do once all nodes are upgraded. */
     private static void markIndexesComplete(World world) {
-        for (String index : List.of(DeletionIndex.COMPLETE, "group-index")) {
+        for (String index : List.of(DeletionIndex.COMPLETE, "group-index", "alias-index")) {
             var _ =
                     world.store
                             .accounts()

@@ -63,11 +63,9 @@ class ErasedNamesTest extends JmapFixture {
 
         assertEquals(
                 JmapUser.json(
-                        "{dismissed: ['holder'], groups: ['$team@sold.example'], deletedAccounts: ['bob@sold.example'], catchAll: '"
-                                + ada.name()
-                                + "'}"),
+                        "{dismissed: ['holder'], groups: [], deletedAccounts: ['bob@sold.example'], aliases: 1, groupsHadUsers: true}"),
                 as("domain remove", "domain", "sold.example").path("erased"));
-        assertNotEquals(without, rights());
+        assertEquals(without, rights());
         as("site erase", "account", "bob@sold.example");
         as("domain remove", "domain", "sold.example");
 

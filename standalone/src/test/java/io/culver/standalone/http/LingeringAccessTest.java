@@ -242,4 +242,26 @@ class LingeringAccessTest extends JmapFixture {
         assertEquals(0, as("group list", "group", "staff@gone.example").path("users").size());
         assertEquals(0, as("mailbox shares", "account", outsider).path("received").size());
     }
+
+    @Test
+    void theFormerCustomerKeepsNoAddressInAnErasedDomain() {
+        String asleep = JmapUser.add(api, root).name();
+        String renamed = addNamed("boss@left.example").name();
+        as("account alias", "account", ada.name(), "alias", "info@left.example");
+        as("account alias", "account", ada.name(), "alias", "info@kept.example");
+        as("account alias", "account", asleep, "alias", "@left.example");
+        as("account alias", "account", renamed, "alias", "sales@left.example");
+        as("account rename", "account", renamed, "newName", "boss@example.org");
+        as("account delete", "account", asleep);
+
+        assertEquals(
+                2, as("domain remove", "domain", "left.example").at("/erased/aliases").asInt());
+
+        assertEquals(
+                JmapUser.json("['info@kept.example']"),
+                as("account show", "account", ada.name()).path("aliases"));
+        assertEquals(404, api.call(root, "account show", "account", "sales@left.example").status());
+        String former = api.administrator("former", false, false, "example.org");
+        assertEquals(404, api.call(former, "account undelete", "account", asleep).status());
+    }
 }

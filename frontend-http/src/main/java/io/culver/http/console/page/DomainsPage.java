@@ -126,11 +126,7 @@ final class DomainsPage {
 
     private static Response remove(Visit visit) {
         RemoveDomain.Removed removed = visit.run(new RemoveDomain(domain(visit)));
-        boolean leavesAccess =
-                !removed.administrators().isEmpty()
-                        || removed.erased()
-                                .filter(it -> it.catchAll().isPresent() || !it.groups().isEmpty())
-                                .isPresent();
+        boolean leavesAccess = !removed.administrators().isEmpty();
         return visit.done("/domains", leavesAccess ? "domain-partly-removed" : "domain-removed");
     }
 
