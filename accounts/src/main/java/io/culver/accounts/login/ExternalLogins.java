@@ -96,6 +96,11 @@ public final class ExternalLogins {
 
     private DirectoryEntry entry(ExternalUser user) {
         DirectoryEntry entry = account(user);
+        if (!entry.hasPassword()
+                && user.entry().filter(it -> !leavers.isOwnEntry(entry, it)).isPresent()) {
+            throw refusal(
+                    "The account belongs to an earlier LDAP entry with this name; see 'account relink'");
+        }
         user.groups().ifPresent(it -> accounts.groups().replace(entry, it));
         return entry;
     }

@@ -15,13 +15,15 @@ import java.util.Set;
  * @param groups all groups that they are in; empty if the other system does not decide about
  *     groups. {@link GroupName#UNKNOWN} stands for those that it has left out
  * @param authenticated when the user last proved who they are, if an ID token has that time
+ * @param entry the id of their LDAP entry, which no later entry gets
  */
 public record ExternalUser(
         LoginName login,
         boolean getsAccount,
         Optional<Instant> expires,
         Optional<Set<GroupName>> groups,
-        Optional<Instant> authenticated) {
+        Optional<Instant> authenticated,
+        Optional<String> entry) {
     public ExternalUser {
         groups = groups.map(Set::copyOf);
     }
@@ -31,7 +33,7 @@ public record ExternalUser(
             boolean getsAccount,
             Optional<Instant> expires,
             Optional<Set<GroupName>> groups) {
-        this(login, getsAccount, expires, groups, Optional.empty());
+        this(login, getsAccount, expires, groups, Optional.empty(), Optional.empty());
     }
 
     /** A user whose session need not end, and whose groups are Culver's. */
@@ -40,6 +42,6 @@ public record ExternalUser(
     }
 
     public ExternalUser authenticatedAt(Optional<Instant> time) {
-        return new ExternalUser(login, getsAccount, expires, groups, time);
+        return new ExternalUser(login, getsAccount, expires, groups, time, entry);
     }
 }

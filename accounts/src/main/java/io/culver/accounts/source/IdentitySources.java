@@ -32,14 +32,14 @@ public record IdentitySources(
         Optional<ExternalUser> verify(LoginName user, Secret password);
 
         /**
-         * Whether the source says that it has nobody with these names of one account. Can fail with
+         * The ids of the entries with these names; an empty text for one without an id. Fails with
          * {@code UNAVAILABLE}.
          */
-        default boolean lacks(Set<LoginName> names) {
-            return false;
+        default Set<String> entries(Set<LoginName> names) {
+            return Set.of();
         }
 
-        /** Otherwise, {@link #lacks} means nothing. */
+        /** Otherwise, {@link #entries} means nothing. */
         default boolean hasAllUsers() {
             return false;
         }

@@ -11,7 +11,10 @@ import io.culver.model.Octets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +38,7 @@ public final class Leavers {
 
     private final IdentitySources sources;
     private final Registry registry;
+    private final LinkedEntries links;
     private final Clock clock;
     private final Cache<AccountId, Answer> answers =
             Caffeine.newBuilder().maximumSize(ACCOUNTS).executor(Runnable::run).build();
@@ -42,6 +46,7 @@ public final class Leavers {
 
     public Leavers(IdentitySources sources, Registry registry, Clock clock) {
         this.registry = registry;
+        this.links = new LinkedEntries(registry);
         this.sources = sources;
         this.clock = clock;
     }
@@ -64,14 +69,10 @@ public final class Leavers {
      * away.
      */
     private boolean decide(DirectoryEntry user) {
-        var mark =
-                new Registry.Row(
-                        AccountSections.LEFT.of(user.account()).text(),
-                        user.account().toString(),
-                        Octets.wrap(new byte[] {1}));
-        Optional<Boolean> answer = ask(user);
+        Registry.Row mark = mark(user.account());
+        Optional<Boolean> answer = ask(user).map(it -> lacksOwnEntry(user.account(), it));
         try {
-            boolean isMarked = registry.find(mark.section(), mark.name()).isPresent();
+            boolean isMarked = wasRefused(user.account());
             boolean hasLeft = answer.orElse(isMarked);
             if (hasLeft && !isMarked && registry.add(mark)) {
                 log.atWarn()
@@ -87,12 +88,54 @@ public final class Leavers {
         }
     }
 
-    private Optional<Boolean> ask(DirectoryEntry user) {
+    private static Registry.Row mark(AccountId account) {
+        return new Registry.Row(
+                AccountSections.LEFT.of(account).text(),
+                account.toString(),
+                Octets.wrap(new byte[] {1}));
+    }
+
+    /** The stored answer, for which the directory is not asked. */
+    public boolean wasRefused(AccountId account) {
+        Registry.Row mark = mark(account);
+        return registry.find(mark.section(), mark.name()).isPresent();
+    }
+
+    private boolean lacksOwnEntry(AccountId account, Set<String> present) {
+        if (present.isEmpty() || present.contains("")) {
+            return present.isEmpty();
+        }
+        return Collections.disjoint(present, links.linkOnce(account, () -> present));
+    }
+
+    /**
+     * Whether the person with this LDAP entry is the account's user, and not a later holder of its
+     * name.
+     */
+    public boolean isOwnEntry(DirectoryEntry user, String id) {
+        return links.linkOnce(user.account(), () -> withEntriesOfAliases(user, id)).contains(id);
+    }
+
+    /** Several people can use one account, each under one of its names. */
+    private Set<String> withEntriesOfAliases(DirectoryEntry user, String id) {
+        Set<String> ids = new HashSet<>(sources.passwords().entries(user.names()));
+        ids.add(id);
+        ids.remove("");
+        return ids;
+    }
+
+    /** Gives an account to the entries that have its names at its next login. */
+    public void relink(AccountId account) {
+        links.unlink(account);
+        answers.invalidate(account);
+    }
+
+    private Optional<Set<String>> ask(DirectoryEntry user) {
         if (clock.instant().isBefore(awayUntil)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(sources.passwords().lacks(user.names()));
+            return Optional.of(sources.passwords().entries(user.names()));
         } catch (MailException _) {
             awayUntil = clock.instant().plus(KEPT); // the source has logged it
             return Optional.empty();

@@ -166,6 +166,15 @@ public final class AccountSections {
                             SKIPPED,
                             Erasure.WITH_MAIL));
 
+    public static final Section LDAP_ENTRIES =
+            new Section(
+                    "journal-ldap-XYZ",
+                    Section.ACCOUNT_ID,
+                    "the ids of its LDAP entries in hexadecimal, with spaces between them",
+                    Bound.readByName("such accounts / 4,096"),
+                    Fate.ofAccount(
+                            SHIPPED, Fate.Pack.CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+
     public static final Section FORMER =
             new Section(
                     "journal-former-XYZ",
@@ -222,6 +231,7 @@ public final class AccountSections {
                     DELETED_IN,
                     FORMER,
                     LEFT,
+                    LDAP_ENTRIES,
                     ALIASES_IN);
 
     private AccountSections() {}

@@ -136,4 +136,29 @@ class ExternalLoginsTest {
         assertThrows(MailException.class, () -> rig.logIn(credential, Optional.of(GRACE)));
         assertRefused("The user has no account", Credential.token(Secret.of("edsger")));
     }
+
+    @Test
+    void aLaterLdapEntryDoesNotGetTheAccount() {
+        IdentitySources.Passwords ldap =
+                (name, password) ->
+                        Optional.of(
+                                new ExternalUser(
+                                        name,
+                                        true,
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.of(password.equals(OWN) ? "01" : "02")));
+        try (var linked = new DirectoryRig(new IdentitySources(Map.of(), ldap, Optional.empty()))) {
+            Identity first = linked.logIn(Credential.password(ADA, OWN));
+
+            var refusal =
+                    assertThrows(
+                            MailException.class,
+                            () -> linked.logIn(Credential.password(ADA, OTHER)));
+
+            assertEquals(MailError.AUTHENTICATION_FAILED, refusal.error());
+            assertEquals(first, linked.logIn(Credential.password(ADA, OWN)));
+        }
+    }
 }

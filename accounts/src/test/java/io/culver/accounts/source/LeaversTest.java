@@ -27,6 +27,7 @@ class LeaversTest implements IdentitySources.Passwords {
     private final DirectoryEntry ada =
             new DirectoryEntry(
                     new LoginName("ada"), new AccountId(new UUID(0, 1)), PasswordHash.NONE);
+    private String entry = "01";
     private Optional<Boolean> answer = Optional.empty();
 
     @Override
@@ -35,8 +36,10 @@ class LeaversTest implements IdentitySources.Passwords {
     }
 
     @Override
-    public boolean lacks(Set<LoginName> names) {
-        return answer.orElseThrow(() -> new MailException(MailError.UNAVAILABLE, "away"));
+    public Set<String> entries(Set<LoginName> names) {
+        return answer.orElseThrow(() -> new MailException(MailError.UNAVAILABLE, "away"))
+                ? Set.of()
+                : Set.of(entry);
     }
 
     @Override
@@ -63,5 +66,20 @@ class LeaversTest implements IdentitySources.Passwords {
         assertTrue(hasLeftAfter(Optional.empty()));
         assertFalse(hasLeftAfter(Optional.of(false)));
         assertFalse(hasLeftAfter(Optional.empty()));
+    }
+
+    @Test
+    void aLaterEntryWithTheNameIsAnotherPersonUntilItIsLinked() {
+        assertFalse(hasLeftAfter(Optional.of(false)));
+        entry = "02";
+        leavers = start();
+        assertTrue(hasLeftAfter(Optional.of(false)));
+        assertFalse(leavers.isOwnEntry(ada, "02"));
+
+        leavers.relink(ada.account());
+
+        assertFalse(leavers.include(ada));
+        assertTrue(leavers.isOwnEntry(ada, "02"));
+        assertFalse(leavers.isOwnEntry(ada, "01"));
     }
 }

@@ -7,6 +7,7 @@ import io.culver.accounts.hosting.SuspendedDomains;
 import io.culver.accounts.intent.Intents;
 import io.culver.accounts.limits.IntentLimits;
 import io.culver.accounts.password.Passwords;
+import io.culver.accounts.source.Leavers;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.maildrop.AccountUidls;
@@ -64,7 +65,8 @@ public record AccountTopic(
         People people,
         RetentionRange retentions,
         Supplier<StoreLayout> layout,
-        Intents intents)
+        Intents intents,
+        Leavers leavers)
         implements Topic {
     public static final Commands<AccountTopic> COMMANDS =
             new Commands<>(
@@ -79,6 +81,7 @@ public record AccountTopic(
                             DisableAccount.class,
                             EnableAccount.class,
                             KeepUidls.class,
+                            RelinkAccount.class,
                             RenameAccount.class,
                             ResyncAccount.class,
                             SetActsForOthers.class,
@@ -125,7 +128,8 @@ public record AccountTopic(
                 new People(core.accounts().store().registry(), core.accounts().domains()),
                 retentions,
                 core.mail().store().layout(),
-                core.accounts().accounts().intents());
+                core.accounts().accounts().intents(),
+                core.accounts().recipients().leavers());
     }
 
     @Override

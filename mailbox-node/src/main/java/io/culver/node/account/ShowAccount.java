@@ -101,7 +101,8 @@ public record ShowAccount(
             boolean actsForOthers,
             boolean suspended,
             Optional<String> person,
-            Optional<Unfinished> unfinished) {
+            Optional<Unfinished> unfinished,
+            boolean missingInLdap) {
         private Optional<AccountQuota> quota() {
             return storage.map(
                     it -> new AccountQuota(it, messages.orElseThrow(), mailboxes.orElseThrow()));
@@ -140,7 +141,8 @@ public record ShowAccount(
                 on.topic().actingUsers().contains(id),
                 on.topic().suspended().containsDomainOf(entry.login()),
                 on.topic().people().nameOf(id),
-                unfinished);
+                unfinished,
+                !entry.hasPassword() && on.topic().leavers().wasRefused(id));
     }
 
     /** Only the operator's call reads all intents: panels ask for unknown names all the time. */
@@ -223,6 +225,9 @@ public record ShowAccount(
         it.quota().ifPresent(quota -> quota.print(out));
         it.person().ifPresent(name -> out.line("person: %s", name));
         it.unfinished().ifPresent(rest -> out.line("unfinished: %s", rest.text()));
+        if (it.missingInLdap()) {
+            out.line("ldap: its entry was missing at the last check");
+        }
         if (it.suspended()) {
             out.line("domain: suspended");
         }
@@ -241,6 +246,9 @@ public record ShowAccount(
         it.quota().ifPresent(quota -> quota.addTo(fields));
         it.person().ifPresent(name -> fields.put("person", name));
         it.unfinished().ifPresent(rest -> fields.put("unfinished", rest.operation()));
+        if (it.missingInLdap()) {
+            fields.put("missing_in_ldap", true);
+        }
         if (it.suspended()) {
             fields.put("suspended", true);
         }

@@ -36,6 +36,8 @@ class CutOperationsTest {
                     "only calls the receiver",
                     "mailbox revoke",
                     "runs 'mailbox share' or 'mailbox sender', or makes one change of a log",
+                    "account relink",
+                    "deletes one row, which only a login through LDAP writes",
                     "cluster tune",
                     "changes options of tables, and no row");
 

@@ -16,4 +16,5 @@ public record LdapSettings(
         @Property(name = "culver.ldap.name-attribute") String nameAttribute,
         @Property(name = "culver.ldap.groups-attribute") String groupsAttribute,
         @Property(name = "culver.ldap.add-accounts") boolean addAccounts,
-        @Property(name = "culver.ldap.has-all-users") boolean hasAllUsers) {}
+        @Property(name = "culver.ldap.has-all-users") boolean hasAllUsers,
+        @Property(name = "culver.ldap.id-attributes") String idAttributes) {}

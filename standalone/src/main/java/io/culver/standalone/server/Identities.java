@@ -173,6 +173,7 @@ final class Identities {
                             ldap.filter(),
                             ldap.nameAttribute(),
                             ldap.groupsAttribute(),
+                            words(ldap.idAttributes()),
                             ldap.addAccounts(),
                             new NameForms(settings.accounts().checkedDomain())),
                     clock,

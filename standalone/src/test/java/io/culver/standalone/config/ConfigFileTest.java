@@ -79,7 +79,7 @@ class ConfigFileTest {
               quota: {storage: 10G, messages: 5000, mailboxes: 100}
               search: {address: b, port: 4, name: n, target: "t:4", attachments: off, indexing: lazy, open-indexes: 50, copies: never, copy-messages: 9, copy-delay: 3s, copy-mebibytes-per-second: 10, renewal-mebibytes-per-second: 11}
               oidc: {issuer: i, authority: a, audience: b, scope: c, acr: d, amr: e, user-claim: f, groups-claim: i, add-accounts: true, end-sessions: true, introspection: always, client-id: g, client-secret-file: h}
-              ldap: {servers: s, start-tls: false, authority: a, bind-dn: b, password-file: c, base: d, filter: e, name-attribute: f, groups-attribute: g, add-accounts: true, has-all-users: false}
+              ldap: {servers: s, start-tls: false, authority: a, bind-dn: b, password-file: c, base: d, filter: e, name-attribute: f, groups-attribute: g, add-accounts: true, has-all-users: false, id-attributes: h}
               services: {certificate: c, key: k, authority: a, accept-plaintext: true, insecure-plaintext: true}
               administration: {port: 5}
               site: {port: 7443, address: s, pause: 2s, history: 40d, mebibytes-per-second: 9}
@@ -190,7 +190,18 @@ class ConfigFileTest {
                     settings.oidc());
             assertEquals(
                     new LdapSettings(
-                            "", true, "", "", "", "", "(uid={user})", "uid", "", false, true),
+                            "",
+                            true,
+                            "",
+                            "",
+                            "",
+                            "",
+                            "(uid={user})",
+                            "uid",
+                            "",
+                            false,
+                            true,
+                            "entryUUID objectGUID nsUniqueId"),
                     settings.ldap());
             assertEquals(new ServicesSettings("", "", "", false, false), settings.services());
             assertEquals(new AdministrationSettings(0), settings.administration());
@@ -369,7 +380,8 @@ class ConfigFileTest {
                             "i", "a", "b", "c", "d", "e", "f", "i", true, true, "always", "g", "h"),
                     settings.oidc());
             assertEquals(
-                    new LdapSettings("s", false, "a", "b", "c", "d", "e", "f", "g", true, false),
+                    new LdapSettings(
+                            "s", false, "a", "b", "c", "d", "e", "f", "g", true, false, "h"),
                     settings.ldap());
             assertEquals(new ServicesSettings("c", "k", "a", true, true), settings.services());
             assertEquals(new AdministrationSettings(5), settings.administration());

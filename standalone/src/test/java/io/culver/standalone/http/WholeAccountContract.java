@@ -60,6 +60,7 @@ abstract class WholeAccountContract {
                     "arriving-XYZ",
                     "journal-former-XYZ", // only of deleted accounts
                     "left-XYZ",
+                    "journal-ldap-XYZ",
                     "hold-XYZ",
                     "lingering-hold-XYZ",
                     "restored-XYZ",

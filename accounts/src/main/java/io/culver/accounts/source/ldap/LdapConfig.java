@@ -29,9 +29,11 @@ public record LdapConfig(
         String filter,
         String nameAttribute,
         String groupsAttribute,
+        List<String> idAttributes,
         boolean addsAccounts,
         NameForms forms) {
     public LdapConfig {
         servers = List.copyOf(servers);
+        idAttributes = List.copyOf(idAttributes);
     }
 }

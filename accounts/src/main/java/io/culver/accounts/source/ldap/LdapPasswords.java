@@ -27,10 +27,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,13 +105,7 @@ public final class LdapPasswords
             Optional<SearchResultEntry> entry = entry(user);
             boolean isRight = bindEvenly(entry, password);
             outage.end();
-            return entry.filter(_ -> isRight)
-                    .map(it ->
-                            new ExternalUser(
-                                    login(it),
-                                    config.addsAccounts(),
-                                    Optional.empty(),
-                                    groups(it)));
+            return entry.filter(_ -> isRight).map(this::user);
         } catch (LDAPException e) {
             throw unavailable(e);
         }
@@ -125,17 +122,17 @@ public final class LdapPasswords
         }
     }
 
-    /**
-     * Users may type another name than their account has, so the filter is also tried with any
-     * name.
-     */
     @Override
     public boolean hasAllUsers() {
         return true;
     }
 
+    /**
+     * Users may type another name than their account has, so the filter is also tried with any
+     * name.
+     */
     @Override
-    public boolean lacks(Set<LoginName> names) {
+    public Set<String> entries(Set<LoginName> names) {
         try {
             List<Filter> ways = new ArrayList<>();
             Filter anyUser =
@@ -152,14 +149,34 @@ public final class LdapPasswords
                             config.base(),
                             SearchScope.SUB,
                             Filter.createORFilter(ways),
-                            SearchRequest.NO_ATTRIBUTES);
+                            attributes(config.nameAttribute()));
             request.setTimeLimitSeconds((int) LdapConnections.PATIENCE.toSeconds());
-            boolean isMissing = searches.search(request).getEntryCount() == 0;
+            List<SearchResultEntry> found =
+                    Objects.requireNonNull(searches.search(request).getSearchEntries());
             outage.end();
-            return isMissing;
+            return found.stream().map(it -> id(it).orElse("")).collect(Collectors.toSet());
         } catch (LDAPException e) {
             throw unavailable(e);
         }
+    }
+
+    private ExternalUser user(SearchResultEntry entry) {
+        return new ExternalUser(
+                login(entry),
+                config.addsAccounts(),
+                Optional.empty(),
+                groups(entry),
+                Optional.empty(),
+                id(entry));
+    }
+
+    /** In hexadecimal, as that of Active Directory is binary. */
+    private Optional<String> id(SearchResultEntry entry) {
+        return config.idAttributes().stream()
+                .filter(entry::hasAttribute)
+                .map(it -> HexFormat.of().formatHex(entry.getAttributeValueBytes(it)))
+                .filter(it -> !it.isEmpty())
+                .findFirst();
     }
 
     private MailException unavailable(LDAPException cause) {
@@ -188,7 +205,7 @@ public final class LdapPasswords
                         (int) LdapConnections.PATIENCE.toSeconds(),
                         false,
                         filter(user),
-                        attributes());
+                        attributes(config.nameAttribute(), config.groupsAttribute()));
         try {
             List<SearchResultEntry> found = searches.search(request).getSearchEntries();
             return found == null ? Optional.empty() : found.stream().findFirst();
@@ -200,8 +217,8 @@ public final class LdapPasswords
         }
     }
 
-    private String[] attributes() {
-        return Stream.of(config.nameAttribute(), config.groupsAttribute())
+    private String[] attributes(String... besideIds) {
+        return Stream.concat(Stream.of(besideIds), config.idAttributes().stream())
                 .filter(it -> !it.isEmpty())
                 .toArray(String[]::new);
     }

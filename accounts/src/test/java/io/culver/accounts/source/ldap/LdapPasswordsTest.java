@@ -1,6 +1,7 @@
 package io.culver.accounts.source.ldap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -42,6 +43,7 @@ class LdapPasswordsTest {
 
     private final ManualClock clock = new ManualClock();
     private final TestDirectory directory = new TestDirectory("localhost");
+    private List<String> idAttributes = List.of();
     private LdapPasswords passwords = connect("(uid={user})", directory.address("ldap"));
 
     private LdapPasswords connect(String filter, String... servers) {
@@ -65,6 +67,7 @@ class LdapPasswordsTest {
                         filter,
                         "uid",
                         groupsAttribute,
+                        idAttributes,
                         true,
                         new NameForms("example.org")),
                 clock,
@@ -300,5 +303,21 @@ class LdapPasswordsTest {
 
             assertEquals(user("ada"), logIn("ada"));
         }
+    }
+
+    @Test
+    void tellsEntriesApartByTheirIds() {
+        directory.add("1", "ada");
+        directory.add("2", "grace");
+        Set<LoginName> ada = Set.of(new LoginName("ada"));
+        assertEquals(Set.of(""), passwords.entries(ada));
+        idAttributes = List.of("objectGUID", "entryUUID");
+        reconnect(connect("(uid={user})", directory.address("ldap")));
+
+        String id = logIn("ada").flatMap(ExternalUser::entry).orElseThrow();
+
+        assertEquals(Set.of(id), passwords.entries(ada));
+        assertNotEquals(id, logIn("grace").flatMap(ExternalUser::entry).orElseThrow());
+        assertEquals(Set.of(), passwords.entries(Set.of(new LoginName("nobody"))));
     }
 }
