@@ -157,4 +157,12 @@ class CompleteEvidenceTest extends JmapFixture {
                                 "a@example.net, b@example.net"),
                 "2 of 3");
     }
+
+    @Test
+    void wordsApproveNoRecordOfOtherMail() throws IOException {
+        ada.imap("CREATE Divorce");
+
+        assertTrue(export("text").contains("Divorce"));
+        assertFalse(export("text", "invoice").contains("Divorce"));
+    }
 }

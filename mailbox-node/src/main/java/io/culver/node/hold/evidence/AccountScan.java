@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Adds one account to a dossier. */
@@ -67,10 +68,7 @@ record AccountScan(
         if (order.isExport()) {
             dossier.addFile(
                     Dossier.directory(custodian) + "/history.csv",
-                    out -> {
-                        out.accept(Csv.header(Attribution.HISTORY));
-                        past.history(it -> out.accept(names.line(it)));
-                    });
+                    out -> writeHistory(past, names, out));
         }
         addUndelivered(from);
         if (order.isExport()) {
@@ -100,6 +98,22 @@ record AccountScan(
         }
     }
 
+    private void writeHistory(WholePast past, Attribution names, Consumer<byte[]> out) {
+        out.accept(Csv.header(Attribution.HISTORY));
+        past.history(it -> {
+            if (isApproved(it.time(), it.time())) {
+                out.accept(names.line(it));
+            }
+        });
+    }
+
+    /**
+     * Whether a record of this period may be exported. Words and addresses approve only messages.
+     */
+    private boolean isApproved(Instant first, Instant last) {
+        return !order.query().hasWords() && order.query().overlaps(first, last);
+    }
+
     private static byte[] undeliveredLine(UndeliveredMail.Attempt it) {
         return Csv.line(
                 it.time(),
@@ -114,6 +128,7 @@ record AccountScan(
                 "access.csv",
                 Attribution.ACCESS,
                 TrailRows.shownSince(from, sources.registry(), custodian.id())
+                        .filter(it -> isApproved(it.first(), it.last()))
                         .map(names::accessLine)
                         .toList());
     }
@@ -141,7 +156,9 @@ record AccountScan(
                 Csv.header(
                         "first,last,count,failure,credential,address,mechanism,sending,tls,program"));
         try {
-            sources.logins().list(custodian.id()).reversed().forEach(it -> lines.add(line(it)));
+            sources.logins().list(custodian.id()).reversed().stream()
+                    .filter(it -> isApproved(it.first(), it.last()))
+                    .forEach(it -> lines.add(line(it)));
         } catch (MailException failure) {
             if (failure.error() != MailError.CORRUPTION) {
                 throw failure;

@@ -92,8 +92,11 @@ public record Query(
     }
 
     boolean includes(Instant received) {
-        return since.filter(received::isBefore).isEmpty()
-                && before.map(received::isBefore).orElse(true);
+        return overlaps(received, received);
+    }
+
+    boolean overlaps(Instant first, Instant last) {
+        return since.filter(last::isBefore).isEmpty() && before.map(first::isBefore).orElse(true);
     }
 
     boolean needsHeader() {
