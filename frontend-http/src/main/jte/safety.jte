@@ -2,7 +2,6 @@
 @import io.culver.http.console.page.Devices
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.model.LoginName
 @import io.culver.node.login.ListAppPasswords
 @import io.culver.node.login.ListLogins
 @import io.culver.node.login.ListSessions
@@ -10,11 +9,7 @@
 @import io.culver.node.login.RevokeAppPassword
 @import io.culver.node.login.ShowDemands
 @import io.culver.node.login.ShowSecondFactor
-@import io.culver.node.mailbox.ChangeSender
 @import io.culver.http.console.page.Revocable
-@import io.culver.node.mailbox.KeyedRight
-@import io.culver.node.mailbox.Share
-@import io.culver.node.mailbox.ShareMailbox
 @import io.culver.node.past.Consent
 @import io.culver.node.sieve.DeactivateScript
 @import io.culver.node.sieve.ListRules
@@ -30,9 +25,7 @@
 @param List<ListAppPasswords.Entry> passwords
 @param AccessTrail.Steps trail
 @param List<Devices.Entry> devices
-@param List<Share> shares = List.of()
-@param List<LoginName> senders = List.of()
-@param List<KeyedRight> keyed = List.of()
+@param List<Revocable> settings = List.of()
 @param Consent consent = null
 @param ShowDemands.Shown demands = null
 @param ListRules.Listed filters = null
@@ -79,20 +72,8 @@
                         v.action("/safety/stop-script"), null, v.may(DeactivateScript.class), "safety.stop-script")
                 @endif
             @endif
-            @for(var it : keyed)
-                !{var right = Revocable.keyed(v, it);}
-                @template.part.removable(v, right.text(), v.action("/safety/revoke-key", "key", it.key()), null, right.isAllowed())
-            @endfor
-            @for(var it : senders)
-                @template.part.removable(v, t.say("sharing.sender", it),
-                    v.action("/safety/remove-sender", "sender", it), it.value(), v.may(ChangeSender.class))
-            @endfor
-            @for(var it : shares)
-                @if(!it.negative())
-                    @template.part.removable(v, t.say("history.shared", it.mailbox(), sentences.grantee(it.user(), it.group())),
-                        v.action("/safety/unshare", "mailbox", it.mailbox(), "grantee", it.with()),
-                        t.plain(it.mailbox()) + ", " + it.with().value(), v.may(ShareMailbox.class))
-                @endif
+            @for(var it : settings)
+                @template.part.removable(v, it.text(), v.action("/safety/remove", "setting", it.id()), it.about(t).orElse(null), it.isAllowed())
             @endfor
             @if(consent != null)
                 <li class="list-group-item entry">

@@ -44,6 +44,7 @@ import io.culver.node.objects.access.ObjectsConfig;
 import io.culver.node.past.PastTopic;
 import io.culver.node.past.history.SupportConsent;
 import io.culver.node.record.DeclaredRows;
+import io.culver.node.safety.AccessSetting;
 import io.culver.node.sieve.SieveTopic;
 import io.culver.node.site.SiteTopic;
 import io.culver.node.site.primary.StandbyHolds;
@@ -206,6 +207,7 @@ public final class MailboxNode implements AutoCloseable {
         objects = ObjectsTopic.of(core, buckets, walks.accounts().jobs());
         events = EventTopic.of(core, settings.outside(), walks.accounts());
         history = TrailTopic.of(core, () -> site.site().known().serves());
+        AccessSetting.watchAll(history.trail());
         access =
                 AccessTopic.of(
                         core,

@@ -86,7 +86,7 @@ public record PastTopic(
                         core.accounts().store().registry(),
                         core.mail().settings()::retention,
                         core.node().clock());
-        access.trail().watch(SupportConsent::eventsIn);
+
         core.hooks().onUndelivered(undelivered::add);
 
         return new PastTopic(

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Finds how an entry changes what the running scripts forward or discard. */
-final class FilterEvents {
+public final class FilterEvents {
     private FilterEvents() {}
 
     private static boolean isOfScripts(LogReceiver.Decided step) {
@@ -22,7 +22,7 @@ final class FilterEvents {
     /**
      * Any change of scripts that send counts, as it can give them other mail or another address.
      */
-    static boolean sendIn(LogReceiver.Decided step) {
+    public static boolean sendIn(LogReceiver.Decided step) {
         if (!isOfScripts(step)) {
             return false;
         }
@@ -31,7 +31,7 @@ final class FilterEvents {
                 && !after.scriptsChangedSince(reach(step.before())).isEmpty();
     }
 
-    static List<AccessEvent> in(LogReceiver.Decided step) {
+    public static List<AccessEvent> in(LogReceiver.Decided step) {
         if (!isOfScripts(step)) {
             return List.of();
         }

@@ -53,7 +53,6 @@ public record SieveTopic(
     public static SieveTopic of(
             MailboxService core, AccessTopic access, SieveLanguage language, RelaySetting relay) {
 
-        access.trail().watch(FilterEvents::in, FilterEvents::sendIn);
         return new SieveTopic(
                 core.mail().owners(),
                 core.mail().globalScripts(),

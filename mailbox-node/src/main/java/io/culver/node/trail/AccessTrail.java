@@ -123,19 +123,16 @@ public final class AccessTrail {
         this.isPrimary = isPrimary;
     }
 
-    /** Adds what finds the events in a committed change of rights or annotations. */
-    public void watch(Function<LogReceiver.Decided, List<AccessEvent>> finder) {
-        finders.add(finder);
-    }
-
     /**
-     * The same for a setting that can send mail elsewhere. A password that may not send cannot make
-     * it do so.
+     * Adds what finds the events in a committed change of rights or annotations.
+     *
+     * @param sends whether a change sends mail elsewhere. A password that may not send cannot make
+     *     it
      */
     public void watch(
             Function<LogReceiver.Decided, List<AccessEvent>> finder,
             Predicate<LogReceiver.Decided> sends) {
-        watch(finder);
+        finders.add(finder);
         senders.add(sends);
     }
 

@@ -65,7 +65,7 @@ public final class IdentityTargets {
         }
     }
 
-    static List<AccessEvent> eventsIn(LogReceiver.Decided step) {
+    public static List<AccessEvent> eventsIn(LogReceiver.Decided step) {
         return Stream.concat(
                         onlyIn(step.before(), step.after())
                                 .map(it -> AccessEvent.of(Kind.FORWARD_REMOVED, it)),
@@ -74,7 +74,7 @@ public final class IdentityTargets {
                 .toList();
     }
 
-    static boolean areAddedIn(LogReceiver.Decided step) {
+    public static boolean areAddedIn(LogReceiver.Decided step) {
         return !of(step.before()).containsAll(of(step.after()));
     }
 

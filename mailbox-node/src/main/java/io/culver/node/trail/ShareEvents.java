@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds the rights that an entry gives or takes. */
-final class ShareEvents {
+public final class ShareEvents {
     private ShareEvents() {}
 
-    static List<AccessEvent> in(LogReceiver.Decided step) {
+    public static List<AccessEvent> in(LogReceiver.Decided step) {
         if (!(step.change() instanceof Change.AclChanged(var id, var entry))) {
             return List.of();
         }

@@ -45,8 +45,7 @@ public record TrailTopic(AccessTrail trail, TrailRows rows, BooleanSupplier isPr
                         new TrailAuthors(accounts.names(), accounts.accounts().groups()),
                         isPrimary);
         var topic = new TrailTopic(trail, rows, isPrimary);
-        trail.watch(ShareEvents::in);
-        trail.watch(IdentityTargets::eventsIn, IdentityTargets::areAddedIn);
+
         core.hooks().onDecision((account, step) -> topic.requireSender(accounts, account, step));
         core.hooks().onCommit(topic::afterCommit);
         accounts.onCredentialChange((account, change, name) ->

@@ -110,7 +110,7 @@ class JmapSendersTest extends SendingFixture {
         own.post("/sharing/sender", "sender", bob.name(), "present", "wrong");
         assertEquals("forbiddenFrom", sendAs(bob, ada.name()));
         for (String form :
-                List.of("/sharing/remove-sender", "/safety/remove-sender", "/safety/lock-out")) {
+                List.of("/sharing/remove-sender", "/safety/remove", "/safety/lock-out")) {
             own.post("/sharing/sender", "sender", bob.name(), "present", ServedApi.PASSWORD);
             assertEquals("", sendAs(bob, ada.name()));
             for (String page : List.of("/sharing", "/safety", "/safety/lock-out/access")) {

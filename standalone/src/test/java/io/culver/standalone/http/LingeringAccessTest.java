@@ -146,7 +146,7 @@ class LingeringAccessTest extends JmapFixture {
         Browser browser = Browser.of(api, ada.name());
         String page = browser.get("/safety").body();
         browser.post(
-                page.replaceFirst("(?s).*action=\"([^\"]*revoke-key[^\"]*)\".*", "$1")
+                page.replaceFirst("(?s).*action=\"([^\"]*safety/remove[^\"]*)\".*", "$1")
                         .replace("&amp;", "&"));
         assertFalse(ada.call("Identity/get", "ids: null").toString().contains("eve@"));
     }

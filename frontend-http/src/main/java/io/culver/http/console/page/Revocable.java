@@ -22,6 +22,7 @@ import io.culver.node.mailbox.Share;
 import io.culver.node.mailbox.ShareMailbox;
 import io.culver.node.past.ShowConsent;
 import io.culver.node.past.WithdrawConsent;
+import io.culver.node.safety.AccessSetting;
 import io.culver.node.sieve.Absence;
 import io.culver.node.sieve.DeactivateScript;
 import io.culver.node.sieve.ListRules;
@@ -32,6 +33,7 @@ import io.culver.node.sieve.ShowAbsence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A way to an account's mail that outlasts a new password and the end of all sessions.
@@ -47,33 +49,68 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
      */
     public record Found(List<Revocable> all, boolean isComplete) {}
 
-    /** App passwords come first, as their holder could bring the others back. */
     static Found in(Visit visit) {
-        LoginName account = visit.account();
-        List<Revocable> all = appPasswords(visit);
         if (!visit.may(ListShares.class)
-                || visit.run(new ShowAccount(account)).storage().isEmpty()) {
-            return new Found(all, false);
+                || visit.run(new ShowAccount(visit.account())).storage().isEmpty()) {
+            return new Found(appPasswords(visit), false);
         }
-        if (visit.may(ListRules.class)) {
-            absence(visit).ifPresent(all::add);
-            all.addAll(filters(visit));
+        ListShares.Listed listed = shares(visit);
+        return new Found(
+                Stream.of(AccessSetting.values()).flatMap(it -> of(it, visit, listed)).toList(),
+                visit.may(ListRules.class) && listed.given().size() < Paged.MOST);
+    }
+
+    static ListShares.Listed shares(Visit visit) {
+        return visit.run(
+                new ListShares(visit.account(), Optional.empty(), Optional.of(Paged.MOST)));
+    }
+
+    static Stream<Revocable> of(AccessSetting kind, Visit visit, ListShares.Listed listed) {
+        Stream<Revocable> keyed =
+                listed.keyed().stream()
+                        .filter(it -> kindOf(it) == kind)
+                        .map(it -> keyed(visit, it));
+        return switch (kind) {
+            case APP_PASSWORD -> appPasswords(visit).stream();
+            case FILTER ->
+                    visit.may(ListRules.class)
+                            ? Stream.concat(absence(visit).stream(), filters(visit).stream())
+                            : Stream.empty();
+            case IDENTITY -> keyed;
+            case SENDER ->
+                    Stream.concat(keyed, listed.senders().stream().map(it -> sender(visit, it)));
+            case SHARE -> Stream.concat(keyed, named(listed).map(it -> share(visit, it)));
+            case SUPPORT_CONSENT -> consent(visit).stream();
+        };
+    }
+
+    private static AccessSetting kindOf(KeyedRight right) {
+        if (right.field().isPresent()) {
+            return AccessSetting.IDENTITY;
         }
-        ListShares.Listed listed =
-                visit.run(new ListShares(account, Optional.empty(), Optional.of(Paged.MOST)));
-        listed.senders().forEach(it -> all.add(sender(visit, it)));
-        List<Share> shares = listed.given();
-        listed.keyed().forEach(it -> all.add(keyed(visit, it)));
-        shares.stream()
-                .filter(it -> !it.negative() && !hasKey(it, listed))
-                .forEach(it -> all.add(share(visit, it)));
-        Optional<Content> consent =
-                visit.run(new ShowConsent(account))
-                        .until()
-                        .map(it -> visit.words().say("consent.given", it));
-        consent.ifPresent(it ->
-                all.add(new Revocable("consent", it, new WithdrawConsent(account), visit.isOwn())));
-        return new Found(all, visit.may(ListRules.class) && shares.size() < Paged.MOST);
+        return right.mailbox().isPresent() ? AccessSetting.SHARE : AccessSetting.SENDER;
+    }
+
+    private static Stream<Share> named(ListShares.Listed listed) {
+        return listed.given().stream().filter(it -> !it.negative() && !hasKey(it, listed));
+    }
+
+    private static Optional<Revocable> consent(Visit visit) {
+        var withdrawal = new WithdrawConsent(visit.account());
+        return visit.run(new ShowConsent(visit.account()))
+                .until()
+                .map(it -> visit.words().say("consent.given", it))
+                .map(text -> new Revocable("consent", text, withdrawal, visit.isOwn()));
+    }
+
+    /** What tells its button from others, for a screen reader. */
+    public Optional<String> about(Words words) {
+        return switch (revocation) {
+            case ChangeSender it -> Optional.of(it.user().value());
+            case ShareMailbox it ->
+                    Optional.of(words.plain(it.mailbox()) + ", " + it.with().value());
+            default -> Optional.empty();
+        };
     }
 
     private static List<Revocable> appPasswords(Visit visit) {
@@ -96,7 +133,7 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
     }
 
     /** An intruder's note can tell each sender to write or pay elsewhere. */
-    private static Optional<Revocable> absence(Visit visit) {
+    static Optional<Revocable> absence(Visit visit) {
         var off =
                 new SetAbsence(
                         visit.account(),
@@ -172,13 +209,13 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
                 visit.may(ShareMailbox.class));
     }
 
-    static boolean hasKey(Share share, ListShares.Listed listed) {
+    private static boolean hasKey(Share share, ListShares.Listed listed) {
         return (share.anyone() || share.with().value().endsWith(Access.HIDDEN.value()))
                 && listed.keyed().stream()
                         .anyMatch(it -> it.mailbox().equals(Optional.of(share.mailbox())));
     }
 
-    public static Revocable keyed(Visit visit, KeyedRight right) {
+    private static Revocable keyed(Visit visit, KeyedRight right) {
         Words words = visit.words();
         Content text =
                 right.field()

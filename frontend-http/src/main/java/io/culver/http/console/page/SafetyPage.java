@@ -4,11 +4,9 @@ import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import io.culver.model.LoginName;
-import io.culver.model.MailboxName;
 import io.culver.node.account.ShowAccount;
 import io.culver.node.api.AccountOrSession;
 import io.culver.node.api.Operation;
-import io.culver.node.api.Paged;
 import io.culver.node.login.EndSessions;
 import io.culver.node.login.ListAppPasswords;
 import io.culver.node.login.ListLogins;
@@ -16,15 +14,12 @@ import io.culver.node.login.ListSessions;
 import io.culver.node.login.RenewRecoveryCodes;
 import io.culver.node.login.RevokeAppPassword;
 import io.culver.node.login.ShowSecondFactor;
-import io.culver.node.mailbox.Grantee;
 import io.culver.node.mailbox.ListShares;
-import io.culver.node.mailbox.RevokeRight;
-import io.culver.node.mailbox.RightLetters;
-import io.culver.node.mailbox.ShareMailbox;
 import io.culver.node.past.GiveConsent;
 import io.culver.node.past.ListActivity;
 import io.culver.node.past.ShowConsent;
 import io.culver.node.past.WithdrawConsent;
+import io.culver.node.safety.AccessSetting;
 import io.culver.node.sieve.DeactivateScript;
 import io.culver.node.sieve.ListRules;
 import io.culver.node.sieve.RemoveRule;
@@ -35,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** What has access to an account, and what was done to its ways in. */
 final class SafetyPage {
@@ -57,17 +53,7 @@ final class SafetyPage {
                                             visit.account(),
                                             visit.form().required("rule", String.class))),
                     change("stop-script", visit -> new DeactivateScript(visit.account())),
-                    change(
-                            "unshare",
-                            visit ->
-                                    new ShareMailbox(
-                                            visit.account(),
-                                            visit.form().required("mailbox", MailboxName.class),
-                                            visit.form().required("grantee", Grantee.class),
-                                            new RightLetters(""),
-                                            Optional.empty())),
-                    change("revoke-key", SafetyPage::revocation),
-                    change("remove-sender", SharingPage::senderRemoval),
+                    Route.post("/safety/remove", SafetyPage::remove, SafetyPage::show),
                     change("allow", visit -> new GiveConsent(visit.account())),
                     change("withdraw", visit -> new WithdrawConsent(visit.account())));
 
@@ -108,13 +94,12 @@ final class SafetyPage {
                                 account, visit.form().text("after"), Optional.empty())));
         boolean isReadable = visit.run(new ShowAccount(account)).storage().isPresent();
         if (isReadable && visit.may(ListShares.class)) {
-            ListShares.Listed shares =
-                    visit.run(new ListShares(account, Optional.empty(), Optional.of(Paged.MOST)));
+            ListShares.Listed shares = Revocable.shares(visit);
             values.put(
-                    "shares",
-                    shares.given().stream().filter(it -> !Revocable.hasKey(it, shares)).toList());
-            values.put("keyed", shares.keyed());
-            values.put("senders", shares.senders());
+                    "settings",
+                    Stream.of(AccessSetting.values())
+                            .flatMap(it -> rows(it, visit, shares))
+                            .toList());
             values.put("consent", visit.run(new ShowConsent(account)));
         }
         if (isReadable && visit.may(ListRules.class)) {
@@ -158,7 +143,27 @@ final class SafetyPage {
                                 .codes()));
     }
 
-    private static RevokeRight revocation(Visit visit) {
-        return new RevokeRight(visit.account(), visit.form().required("key", String.class));
+    /**
+     * The page has rows of its own for app passwords, for filters that forward or discard, and for
+     * the consent.
+     */
+    private static Stream<Revocable> rows(
+            AccessSetting kind, Visit visit, ListShares.Listed shares) {
+        return switch (kind) {
+            case APP_PASSWORD, SUPPORT_CONSENT -> Stream.empty();
+            case FILTER ->
+                    visit.may(ListRules.class) ? Revocable.absence(visit).stream() : Stream.empty();
+            case IDENTITY, SENDER, SHARE -> Revocable.of(kind, visit, shares);
+        };
+    }
+
+    private static Response remove(Visit visit) {
+        String id = visit.form().required("setting", String.class);
+        for (Revocable it : Revocable.in(visit).all()) {
+            if (it.id().equals(id)) {
+                var _ = visit.run(it.revocation());
+            }
+        }
+        return visit.done("/safety", "saved");
     }
 }
