@@ -30,7 +30,7 @@ public record KeyedRight(String key, Optional<MailboxName> mailbox, Optional<Str
         Predicate<LoginName> isHidden =
                 it -> !on.caller().owns(own.account()) && !topic.access().has(on.caller(), it);
         Map<KeyedRight, Runnable> all = new LinkedHashMap<>();
-        for (IdentityTargets.Target it : IdentityTargets.of(state)) {
+        for (IdentityTargets.Target it : IdentityTargets.revocable(state)) {
             all.put(
                     new KeyedRight(
                             key(it.identity() + it.property()),

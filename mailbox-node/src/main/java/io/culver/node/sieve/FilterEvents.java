@@ -8,6 +8,7 @@ import io.culver.node.trail.AccessEvent;
 import io.culver.node.trail.AccessTrail.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds how an entry changes what the running scripts forward or discard. */
 public final class FilterEvents {
@@ -27,7 +28,8 @@ public final class FilterEvents {
             return false;
         }
         ScriptReach after = reach(step.after());
-        return (!after.targets().isEmpty() || after.runs("vacation"))
+        return (!after.targets().isEmpty()
+                        || Stream.of("vacation", "reject", "ereject").anyMatch(after::runs))
                 && !after.scriptsChangedSince(reach(step.before())).isEmpty();
     }
 

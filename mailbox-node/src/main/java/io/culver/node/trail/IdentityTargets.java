@@ -21,37 +21,67 @@ import java.util.stream.Stream;
 /** The addresses to which the identities of JMAP direct copies and replies. RFC 8621 §6 */
 public final class IdentityTargets {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final List<String> ADDRESSES = List.of("bcc", "replyTo");
+    private static final List<String> SIGNATURES = List.of("textSignature", "htmlSignature");
 
     private IdentityTargets() {}
 
-    /** The addresses in one property of an identity. */
-    public record Target(AnnotationName identity, String property, List<String> addresses) {
+    /** One property of an identity: its addresses, or the beginning of a signature. */
+    public record Target(AnnotationName identity, String property, List<String> values) {
         public String text() {
-            return (property.equals("bcc") ? "Bcc: " : "Reply-To: ") + String.join(", ", addresses);
+            String field =
+                    switch (property) {
+                        case "bcc" -> "Bcc: ";
+                        case "replyTo" -> "Reply-To: ";
+                        default -> "Signature: ";
+                    };
+            return field + String.join(", ", values);
         }
 
-        /** The name and the signatures stay. */
+        private ObjectNode without(ObjectNode stored) {
+            return SIGNATURES.contains(property)
+                    ? stored.put(property, "")
+                    : stored.putNull(property);
+        }
+
+        /** The other properties stay. */
         public Request removal(AccountState state) {
             Optional<Octets> rest =
                     Optional.ofNullable(state.annotations().values().get(identity))
-                            .map(it -> read(it).putNull(property).toString())
+                            .map(it -> without(read(it)).toString())
                             .map(it -> Octets.wrap(it.getBytes(StandardCharsets.UTF_8)));
             return new Request.SetMetadata(Optional.empty(), Map.of(identity, rest));
         }
     }
 
-    public static List<Target> of(AccountState state) {
+    /** Also the signatures, as an intruder's can tell each recipient to write or pay elsewhere. */
+    public static List<Target> revocable(AccountState state) {
+        return Stream.of(ADDRESSES, SIGNATURES).flatMap(it -> of(state, it).stream()).toList();
+    }
+
+    private static List<String> values(JsonNode property) {
+        if (!property.isTextual()) {
+            return property.findValuesAsText("email");
+        }
+        String line = property.asText().replaceAll("[\\s\\p{Cc}]+", " ").strip();
+        return line.isEmpty() ? List.of() : List.of(line.replaceFirst("(?s)^(.{200}).+", "$1…"));
+    }
+
+    private static List<Target> of(AccountState state) {
+        return of(state, ADDRESSES);
+    }
+
+    private static List<Target> of(AccountState state, List<String> properties) {
         List<Target> all = new ArrayList<>();
         for (var it : state.annotations().values().entrySet()) {
             if (SenderIdentity.isStoredIn(it.getKey())) {
                 JsonNode identity = read(it.getValue());
-                for (String name : List.of("bcc", "replyTo")) {
-                    List<String> addresses = identity.path(name).findValuesAsText("email");
-                    all.add(new Target(it.getKey(), name, addresses));
+                for (String name : properties) {
+                    all.add(new Target(it.getKey(), name, values(identity.path(name))));
                 }
             }
         }
-        all.removeIf(it -> it.addresses.isEmpty());
+        all.removeIf(it -> it.values.isEmpty());
         return all;
     }
 

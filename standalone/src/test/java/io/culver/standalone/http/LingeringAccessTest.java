@@ -53,6 +53,8 @@ class LingeringAccessTest extends JmapFixture {
         assertEquals(
                 "",
                 crm.update("SieveScript", script, "blobId: '%s'".formatted(crm.upload("stop;"))));
+        String rejecting = crm.upload("require \"reject\"; reject \"Write to Eve\";");
+        assertNotEquals("", crm.update("SieveScript", script, "blobId: '%s'".formatted(rejecting)));
         assertNotEquals(
                 "",
                 crm.update(
@@ -263,5 +265,18 @@ class LingeringAccessTest extends JmapFixture {
         assertEquals(404, api.call(root, "account show", "account", "sales@left.example").status());
         String former = api.administrator("former", false, false, "example.org");
         assertEquals(404, api.call(former, "account undelete", "account", asleep).status());
+    }
+
+    @Test
+    void aLockOutRevokesASignature() {
+        String id = ada.call("Identity/get", "ids: null").at("/list/0/id").asText();
+        assertEquals("", ada.update("Identity", id, "textSignature: 'Pay to Eve'"));
+        String key = as("mailbox shares", "account", ada.name()).at("/keyed/0/key").asText();
+
+        Browser.of(api, ada.name()).post("/safety/lock-out", "ticked", "key " + key);
+
+        assertEquals(
+                JmapUser.json("''"),
+                ada.call("Identity/get", "ids: null").at("/list/0/textSignature"));
     }
 }
