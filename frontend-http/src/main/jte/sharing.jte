@@ -24,6 +24,7 @@
                 <li class="list-group-item entry">
                     <div>
                         ${t.say(it.negative() ? "sharing.not-with" : "sharing.with", it.mailbox(), sentences.grantee(it.user(), it.group()))}
+                        @if(it.nameHasNewHolder())<div class="text-danger-emphasis">${t.text("sharing.new-holder")}</div>@endif
                         <div class="details">@template.part.rights(v, it.rights())</div>
                     </div>
                     @if(v.may(ShareMailbox.class))

@@ -5,6 +5,7 @@ import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Permissions;
 import io.culver.model.AccountId;
+import io.culver.model.AclIdentifier;
 import io.culver.model.Actor;
 import io.culver.model.ListedMailbox;
 import io.culver.model.LoginName;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** Administrators of some domains do not get what other domains share with the account. */
 @Description(
@@ -72,8 +74,9 @@ public record ListShares(
                         page.put(key, entry);
                     }
                 };
+        Predicate<AclIdentifier.User> hasNewHolder = Share.newHoldersIn(on.directory());
         for (MailboxState mailbox : own.current().mailboxes()) {
-            List<Share> shares = Share.allOf(mailbox);
+            List<Share> shares = Share.allOf(mailbox, hasNewHolder);
             for (int i = 0; i < shares.size(); i++) {
                 // The key is shown, so it has no name that the caller may not see.
                 add.accept(
@@ -145,6 +148,7 @@ public record ListShares(
         listed.senders().forEach(it -> out.line("%s may send as %s", it, account));
         listed.given()
                 .forEach(it -> out.line("%s: %s for %s", it.mailbox(), it.rights(), it.with()));
+        listed.given().forEach(it -> it.noteNewHolder(out));
         listed.received()
                 .forEach(it -> out.line("%s: %s from %s", it.mailbox(), it.rights(), it.owner()));
     }

@@ -33,11 +33,15 @@ public record ShowMailboxRights(
 
     @Override
     public Shown run(Call<MailboxTopic> on) {
-        return new Shown(Share.allOf(new Mailboxes(on, account).current().requireMailbox(mailbox)));
+        return new Shown(
+                Share.allOf(
+                        new Mailboxes(on, account).current().requireMailbox(mailbox),
+                        Share.newHoldersIn(on.directory())));
     }
 
     @Override
     public void print(Shown shown, Output out) {
         shown.shares().forEach(it -> out.line("%s %s", it.with(), it.rights()));
+        shown.shares().forEach(it -> it.noteNewHolder(out));
     }
 }

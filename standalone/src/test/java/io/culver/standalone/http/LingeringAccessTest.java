@@ -279,4 +279,15 @@ class LingeringAccessTest extends JmapFixture {
                 JmapUser.json("''"),
                 ada.call("Identity/get", "ids: null").at("/list/0/textSignature"));
     }
+
+    @Test
+    void aListMarksAShareThatTheNamesHolderLacks() {
+        ada.imap("SETACL INBOX later@example.org lr");
+        String mark = "/given/0/nameHasNewHolder";
+        assertFalse(as("mailbox shares", "account", ada.name()).at(mark).asBoolean());
+
+        var _ = addNamed("later@example.org");
+
+        assertTrue(as("mailbox shares", "account", ada.name()).at(mark).asBoolean());
+    }
 }
