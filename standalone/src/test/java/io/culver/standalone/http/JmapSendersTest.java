@@ -116,7 +116,8 @@ class JmapSendersTest extends SendingFixture {
             for (String page : List.of("/sharing", "/safety", "/safety/lock-out/access")) {
                 assertTrue(own.get(page).body().contains("may send mail under"), page);
             }
-            own.post(form, "sender", bob.name(), "ticked", "sender " + bob.name());
+            String id = "sender " + bob.name();
+            own.post(form, "sender", bob.name(), "ticked", id, "setting", id);
             assertEquals("forbiddenFrom", sendAs(bob, ada.name()), form);
         }
         assertTrue(own.get("/safety").body().contains("Right to send withdrawn"));
