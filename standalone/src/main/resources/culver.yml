@@ -87,7 +87,7 @@ culver:
     trusted-proxies: ""
     # How many requests a second one front end accepts with one token. Further requests get the status 429.
     calls-per-second: 100
-    # Private networks in which HTTP callers may name a receiver of events, a push service or a server to import from,
+    # Private networks in which HTTP callers may name a webhook, a push service or a server to import from,
     # comma-separated. Loopback counts as a private network. Set this key on the mailbox nodes.
     private-targets: ""
     # The retentions that an administrator of only some domains may give to an account. Set these keys on the
@@ -289,7 +289,7 @@ culver:
     # with the password of `backup` and acts for `ada`. The separator is one of `*%/|!#`. If empty, names are
     # not split. See docs/operating/logins.md#acting-for-others.
     acting-separator: ""
-    # A PEM file with the authorities that sign client certificates, and with their revocation lists, if they
+    # A PEM file with the CAs that sign client certificates, and with their revocation lists, if they
     # have some. Clients can then log in by certificate (EXTERNAL). See
     # docs/operating/logins.md#client-certificates.
     client-authority: ""
@@ -362,7 +362,7 @@ culver:
     # its own. Within this time, you can restore deleted messages and accounts, and any mailbox as it was at any
     # moment. See docs/operating/backup.md#deleted-mail.
     retention: 14d
-    # Within which time a search index that has a copy loses the text of swept mail, `1d` to `365d`. Each purge
+    # Within which time a search index that has a copy loses the text of purged mail, `1d` to `365d`. Each purge
     # uploads most of the index again. Other indexes, and those of deleted accounts, do not wait.
     # See docs/operating/search-nodes.md#deleted-mail.
     index-purge: 14d
@@ -386,7 +386,7 @@ culver:
     # encrypted. See docs/operating/logins.md#keys.
     credential-keys: ""
     # An `.mmdb` file that maps addresses to countries, such as `GeoLite2-Country.mmdb`. With it, Culver raises
-    # an alarm for a login from a new country. The file is read at the start. See
+    # an alert for a login from a new country. The file is read at the start. See
     # docs/operating/monitoring.md#misuse.
     country-database: ""
 
@@ -477,8 +477,8 @@ culver:
     # `https://login.example.org/realms/company`. It must begin with `https`, unless the provider runs on the
     # same machine. If empty, no tokens are accepted.
     issuer: ""
-    # A PEM file with the authorities that may have issued the provider's certificate. If empty, the JDK's
-    # authorities are trusted.
+    # A PEM file with the CAs that may have issued the provider's certificate. If empty, the JDK's
+    # CAs are trusted.
     authority: ""
     # A token must have one of these audiences, comma-separated. Required if `issuer` is set.
     audience: ""
@@ -514,8 +514,8 @@ culver:
     servers: ""
     # Whether connections to `ldap://` addresses use StartTLS. `false` is allowed only for loopback addresses.
     start-tls: true
-    # A PEM file with the authorities that may have issued the servers' certificates. If empty, the JDK's
-    # authorities are trusted.
+    # A PEM file with the CAs that may have issued the servers' certificates. If empty, the JDK's
+    # CAs are trusted.
     authority: ""
     # The DN as which Culver binds to search for users, and a file with its password. If empty, Culver searches
     # anonymously.
@@ -543,7 +543,7 @@ culver:
 
   services:
     # Three PEM files by which the processes of a cluster trust each other: the certificate of this process, its
-    # private key, and the authority that has issued the certificates of all processes. `./culver certificates`
+    # private key, and the CA that has issued the certificates of all processes. `./culver certificates`
     # creates the files. They are required for a mailbox or search service that other machines can reach.
     # Changed files are loaded within seconds.
     certificate: ""
@@ -608,8 +608,8 @@ culver:
     # A file with the token that Culver presents to the security token service. The file is read again for each
     # renewal.
     identity-token-file: ""
-    # A PEM file with the authorities that may have issued the S3 server's certificate. If empty, the JDK's
-    # authorities are trusted.
+    # A PEM file with the CAs that may have issued the S3 server's certificate. If empty, the JDK's
+    # CAs are trusted.
     authority: ""
     # Whether the bucket's name is in the path of requests instead of their host name.
     path-style: true
@@ -673,10 +673,10 @@ culver:
     # for new connections, without a restart. See docs/operating/cassandra.md#access-to-cassandra.
     username: ""
     password-file: ""
-    # A PEM file with the authority that issues the certificates of the Cassandra nodes. Setting it turns TLS
+    # A PEM file with the CA that issues the certificates of the Cassandra nodes. Setting it turns TLS
     # on.
     authority: ""
-    # Whether the certificate of a node must name its host or address. Turn it off only if the authority
+    # Whether the certificate of a node must name its host or address. Turn it off only if the CA
     # issues certificates to Cassandra nodes alone.
     check-hosts: true
     # PEM files with a certificate and its key, if Cassandra requires them of its clients. Changed files are

@@ -145,7 +145,7 @@ def markup_of_a_user(_, you):
         you.press(page)
         stays_text(you, SHOWN)
     stays_text(you, "<i id=injected>")
-    you.press("Absence note")
+    you.press("Vacation reply")
     note = f"\n</textarea>{MARKUP}\n.\n\\"
     you.fill(on=True, subject=MARKUP, text=note)
     you.press("Save")

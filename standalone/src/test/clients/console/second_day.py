@@ -114,7 +114,7 @@ def look_after_a_receiver(_, you):
 
     with HTTPServer(("127.0.0.1", 0), Receiver) as receiver:
         threading.Thread(target=receiver.serve_forever, args=(0.05,), daemon=True).start()
-        you.press("Integrations")
+        you.press("Webhooks")
         you.fill(name="panel", domain="example.org", address=f"http://127.0.0.1:{receiver.server_port}/", kind_account=True)
         you.press("Add")
         you.reads("whsec_")
@@ -130,10 +130,10 @@ def look_after_a_receiver(_, you):
     you.reads("whsec_")
     you.open("/account?account=charles@example.org")
     you.press("Disable the account")
-    you.reads_at("/attention", "The integration panel is behind")
+    you.reads_at("/attention", "The webhook panel is behind")
     you.reads("grace@example.org is nearly full", "Suspicious login to grace", "failed", "No backup", "certificate for clients ends")
     you.inspect("attention")
-    you.press("The integration panel")
+    you.press("The webhook panel")
     you.inspect()
     you.confirm("Remove")
     you.reads("There are none")

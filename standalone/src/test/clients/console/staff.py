@@ -18,7 +18,7 @@ def support_without_consent(trial, you):
     you.reads("also ada.king@example.org")
     you.inspect("people")
     you.press("ada@example.org")
-    you.lacks("Filters", "Absence note", "Cluster", "Disable the account")
+    you.lacks("Filters", "Vacation reply", "Cluster", "Disable the account")
     you.press("Get mail back")
     you.press("Earlier states")
     you.fill(at=(datetime.now(ZoneInfo("Europe/Berlin")) - timedelta(minutes=90)).strftime("%Y-%m-%dT%H:%M"))

@@ -132,7 +132,7 @@ def set_things_up(trial, you):
     you.reads("The app password is revoked")
     you.lacks("Tablet")
 
-    you.press("Absence note")
+    you.press("Vacation reply")
     note = "I am away until 9 January.\nIn urgent cases, please write to bob@example.org."
     you.fill(on=True, subject="Away", text=note, until="2099-01-09", **{"from": "2099-01-12"})
     you.press("Save")

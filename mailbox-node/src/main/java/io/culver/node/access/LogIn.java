@@ -31,7 +31,7 @@ public record LogIn(
         @Argument(text = "The login name; absent if the password is an administrator's token.")
                 Optional<LoginName> account,
         @Argument(text = "The password, or the token.") Secret password,
-        @Argument(text = "The one-time code, if the account has a second factor.")
+        @Argument(text = "The TOTP code, if the account has a second factor.")
                 Optional<Secret> code)
         implements Operation<AccessTopic, LogIn.LoggedIn> {
     /** The token for all further calls. */

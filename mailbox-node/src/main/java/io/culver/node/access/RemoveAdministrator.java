@@ -22,18 +22,18 @@ import java.util.List;
         takesLong = true,
         text = {
             "Removes an administrator. Their token ends at once; an account of this name stays.",
-            "The administrators, support, login links and receivers that they have added stop working, too."
+            "The administrators, support, login links and webhooks that they have added stop working, too."
         })
 public record RemoveAdministrator(
         @Argument(label = "NAME", text = "The administrator's name.") LoginName name,
         @Argument(
                         option = "--with-receivers",
-                        text = "Also removes the receivers of events that they have added.")
+                        text = "Also removes the webhooks that they have added.")
                 boolean withReceivers,
         @Argument(
                         option = "--take-over",
                         text =
-                                "Keeps their administrators, support and receivers working, as the caller's.")
+                                "Keeps their administrators, support and webhooks working, as the caller's.")
                 boolean takeOver)
         implements Operation<AccessTopic, RemoveAdministrator.Removed> {
     /** The receivers that they had added: removed too, or else left. */

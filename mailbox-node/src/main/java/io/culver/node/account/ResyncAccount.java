@@ -27,7 +27,7 @@ import java.util.function.Consumer;
         text = {
             "Makes mail programs load all mail of accounts anew, after a backup was restored.",
             "Gives every mailbox a new UIDVALIDITY. Messages keep their flags and dates.",
-            "With --all, it also declares a restored backup the original: receivers, spam filter and waiting tasks go on."
+            "With --all, it also declares a restored backup the original: webhooks, spam filter and waiting tasks go on."
         })
 public record ResyncAccount(
         @Argument(label = "NAME", text = "The account's login name.") Optional<LoginName> account,

@@ -20,7 +20,7 @@ import java.util.Optional;
         right = Right.SYSTEM,
         atStandby = true,
         text = {
-            "Declares a restored backup the original: receivers, spam filter and waiting tasks continue.",
+            "Declares a restored backup the original: webhooks, spam filter and waiting tasks continue.",
             "Stop the former installation first. Unlike 'account resync --all', this changes no account."
         })
 public record AdoptStore() implements Operation<ClusterTopic, AdoptStore.Adopted> {

@@ -11,5 +11,5 @@ public record DialogueTopic(DialogueFollowers dialogues) implements Topic {
     public static final Commands<DialogueTopic> COMMANDS =
             new Commands<>(
                     List.of(ListDialogues.class, StartDialogue.class, StopDialogue.class),
-                    Map.of("dialogue", "Logs what chosen clients send and get."));
+                    Map.of("dialogue", "Logs protocol traces (rawlog) of chosen clients."));
 }

@@ -16,7 +16,7 @@ import java.util.List;
         name = "dialogue list",
         right = Right.SYSTEM,
         reads = true,
-        text = "Lists the accounts and addresses whose dialogues are logged.")
+        text = "Lists the accounts and addresses that have a protocol trace.")
 public record ListDialogues() implements Operation<DialogueTopic, ListDialogues.Listed> {
     /** In alphabetical order. */
     public record Listed(List<Logged> dialogues) {}

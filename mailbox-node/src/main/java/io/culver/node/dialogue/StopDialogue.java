@@ -18,7 +18,7 @@ import java.util.Optional;
         name = "dialogue stop",
         right = Right.SYSTEM,
         atStandby = true,
-        text = "Ends the logging of a dialogue.")
+        text = "Ends a protocol trace.")
 public record StopDialogue(
         @Argument(label = "NAME", text = "The account's login name.") Optional<LoginName> account,
         @Argument(

@@ -23,7 +23,7 @@ import java.util.Optional;
         right = Right.SYSTEM,
         takesLong = true,
         text = {
-            "Removes the standard quota, the limits, the brand, the audit lines and the receivers of a domain. Its accounts stay.",
+            "Removes the standard quota, the limits, the brand, the audit lines and the webhooks of a domain. Its accounts stay.",
             "A domain without accounts is erased: it also loses its administrators, its support, its groups, and the addresses that other groups and accounts have in it."
         })
 public record RemoveDomain(

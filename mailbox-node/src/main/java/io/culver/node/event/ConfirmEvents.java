@@ -19,7 +19,7 @@ import java.util.Optional;
         right = Right.CONTENT,
         takesLong = true,
         text =
-                "Confirms that a receiver has handled lines of event follow, which then are not sent again.")
+                "Confirms that a webhook has handled lines of event follow, which then are not sent again.")
 public record ConfirmEvents(
         @Argument(text = ReceiverName.TEXT) ReceiverName name,
         @Argument(option = "--domain", text = ReceiverName.DOMAIN) Optional<DomainName> domain,

@@ -54,7 +54,8 @@ public record EventTopic(
                             TryReceiver.class,
                             RenewReceiverSecret.class),
                     Map.of(
-                            "receiver", "Adds and removes the programs that get events.",
+                            "receiver",
+                                    "Adds and removes webhooks and other programs that get events.",
                             "event", "Shows what happens in accounts, for programs."));
 
     /** For the only node. */

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
         reads = true,
         reportsProgress = true,
         text = {
-            "Prints the events of a receiver without an address, in lines of JSON, and does not end.",
+            "Prints the events of a webhook without an address, in lines of JSON, and does not end.",
             "It begins with all that event confirm has not confirmed. A line has events of one account, or none."
         })
 public record FollowEvents(

@@ -39,7 +39,7 @@ public record ListEvents(
                 Optional<Long> since,
         @Argument(
                         option = "--alarms",
-                        text = "The login alarms instead, which have numbers of their own.")
+                        text = "The login alerts instead, which have numbers of their own.")
                 boolean alarms,
         @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,
         @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)

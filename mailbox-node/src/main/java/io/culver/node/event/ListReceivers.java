@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
         right = Right.CONTENT,
         reads = true,
         limitsItself = true,
-        text = "Lists the receivers of events.")
+        text = "Lists the webhooks.")
 public record ListReceivers(
         @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,
         @Argument(

@@ -15,7 +15,7 @@ import java.util.Optional;
         name = "receiver remove",
         right = Right.CONTENT,
         takesLong = true,
-        text = "Removes a receiver. Events that wait for it are not sent.")
+        text = "Removes a webhook. Events that wait for it are not sent.")
 public record RemoveReceiver(
         @Argument(text = ReceiverName.TEXT) ReceiverName name,
         @Argument(option = "--domain", text = ReceiverName.DOMAIN) Optional<DomainName> domain)

@@ -22,7 +22,7 @@ import java.util.Optional;
         needs = Release.V0_4,
         takesLong = true,
         text = {
-            "Gives a receiver a new secret. For one day, calls are signed with the former one, too.",
+            "Gives a webhook a new secret. For one day, calls are signed with the former one, too.",
             "If the rights of its owner have ended, the caller becomes its owner, and it gets events again."
         })
 public record RenewReceiverSecret(

@@ -19,7 +19,7 @@ import java.util.Optional;
         name = "receiver show",
         right = Right.CONTENT,
         reads = true,
-        text = "Shows a receiver, how many accounts have events for it, and its last error.")
+        text = "Shows a webhook, how many accounts have events for it, and its last error.")
 public record ShowReceiver(
         @Argument(text = ReceiverName.TEXT) ReceiverName name,
         @Argument(option = "--domain", text = ReceiverName.DOMAIN) Optional<DomainName> domain)

@@ -21,7 +21,7 @@ import java.util.Optional;
         right = Right.CONTENT,
         takesLong = true,
         text =
-                "Makes a signed call without events to the address of a receiver, and returns whether that was accepted.")
+                "Makes a signed call without events to the address of a webhook, and returns whether that was accepted.")
 public record TryReceiver(
         @Argument(text = ReceiverName.TEXT) ReceiverName name,
         @Argument(option = "--domain", text = ReceiverName.DOMAIN) Optional<DomainName> domain)

@@ -31,7 +31,7 @@ public record GroupTopic(
                             "group",
                             "Manages groups of users, with which mailboxes are shared.",
                             "group address",
-                            "Gives several people one address."));
+                            "Makes a group a distribution list."));
 
     public static GroupTopic of(MailboxService core, Access access) {
         return new GroupTopic(

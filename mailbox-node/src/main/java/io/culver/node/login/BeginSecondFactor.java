@@ -22,7 +22,7 @@ import io.culver.node.api.TextForms;
         users = true,
         byLink = true,
         text = {
-            "Prints a new seed for one-time codes, and its URI for an authenticator app.",
+            "Prints a new seed for TOTP codes, and its URI for an authenticator app.",
             "Logins stay as they are until a code is confirmed."
         })
 public record BeginSecondFactor(

@@ -24,7 +24,7 @@ import java.util.Optional;
         users = true,
         byLink = true,
         text = {
-            "Turns one-time codes on, if the authenticator app makes the right one.",
+            "Turns TOTP codes on, if the authenticator app makes the right one.",
             "This ends the sessions that the password alone has opened."
         })
 public record ConfirmSecondFactor(

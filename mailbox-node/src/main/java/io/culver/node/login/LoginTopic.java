@@ -68,7 +68,7 @@ public record LoginTopic(
                             "limit",
                             "Shows who must wait because of wrong passwords, and releases them.",
                             "second-factor",
-                            "Sets up one-time codes in two steps, so that nobody is locked out.",
+                            "Sets up TOTP codes in two steps, so that nobody is locked out.",
                             "session",
                             "Lists and ends the sessions at all front ends."));
 

@@ -24,7 +24,7 @@ import java.util.Optional;
         users = true,
         byLink = true,
         text =
-                "Makes ten recovery codes, which replace the earlier ones. Each works once in place of a one-time code.")
+                "Makes ten recovery codes, which replace the earlier ones. Each works once in place of a TOTP code.")
 public record RenewRecoveryCodes(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)

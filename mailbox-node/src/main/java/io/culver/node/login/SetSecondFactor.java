@@ -34,7 +34,7 @@ public record SetSecondFactor(
         @Argument(
                         option = "--codes",
                         text =
-                                "Also accepts the password with a one-time code of six digits behind it. Prints the otpauth URI for the user's authenticator app.")
+                                "Also accepts the password with a TOTP code of six digits behind it. Prints the otpauth URI for the user's authenticator app.")
                 boolean codes)
         implements Operation<LoginTopic, SetSecondFactor.Result> {
 

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
         users = true,
         byLink = true,
         text = {
-            "Switches the absence note on or off. Each sender gets it once in seven days.",
+            "Switches the vacation reply on or off. Each sender gets it once in seven days.",
             "Subject and text stay if they are left out; the times do not."
         })
 public record SetAbsence(

@@ -15,7 +15,7 @@ import io.culver.node.api.Right;
         right = Right.CONTENT,
         users = true,
         reads = true,
-        text = "Shows the absence note.")
+        text = "Shows the vacation reply.")
 public record ShowAbsence(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)
         implements Operation<SieveTopic, Absence> {

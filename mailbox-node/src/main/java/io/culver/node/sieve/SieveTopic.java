@@ -44,7 +44,7 @@ public record SieveTopic(
                             ShowAbsence.class),
                     Map.of(
                             "absence",
-                            "Shows and sets the note that answers mail while a user is away.",
+                            "Shows and sets the vacation reply.",
                             "filter",
                             "Lists, adds and removes simple rules for arriving mail.",
                             "sieve",

@@ -16,7 +16,7 @@ import io.culver.node.site.store.SiteStore;
         atStandby = true,
         text = {
             "Ends the suspension that follows the forced promotion of a paused standby.",
-            "All administrators, receivers, Sieve scripts for all users, and users who act for others work again. Check them first."
+            "All administrators, webhooks, Sieve scripts for all users, and master users work again. Check them first."
         })
 public record ConfirmSite() implements Operation<SiteTopic, Operation.Done> {
     @Override

@@ -21,10 +21,10 @@ import io.culver.node.site.standby.StandbyCommands;
         text = {
             "Makes this standby the primary. After 'site demote' at the other site, nothing is lost.",
             "With --force, the latest changes may be missing, and you must keep users and MTAs from the other site.",
-            "A rescue is then due. If the standby was paused, its administrators and receivers wait for 'site confirm'."
+            "A rescue is then due. If the standby was paused, its administrators and webhooks wait for 'site confirm'."
         })
 public record PromoteSite(
-        @Argument(option = "--force", text = "Takes over without the primary.") boolean force,
+        @Argument(option = "--force", text = "Fails over without the primary.") boolean force,
         @Argument(
                         option = "--resync",
                         text =

@@ -20,12 +20,10 @@ import picocli.CommandLine.Spec;
         description = {
             "Creates certificates by which the processes of a cluster trust each other, one for each"
                     + " role.",
-            "Run it again to renew them: the authority in the directory stays."
+            "Run it again to renew them: the CA in the directory stays."
         })
 public final class CertificatesCommand implements Callable<Integer> {
-    @Parameters(
-            paramLabel = "DIRECTORY",
-            description = "Where the authority and the certificates are.")
+    @Parameters(paramLabel = "DIRECTORY", description = "Where the CA and the certificates are.")
     private Path directory = Path.of("");
 
     @Option(

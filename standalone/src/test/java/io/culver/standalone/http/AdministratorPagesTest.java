@@ -355,6 +355,6 @@ class AdministratorPagesTest extends JmapFixture {
         assertLacks(provider.get("/receivers"), "has ended");
         as("administrator remove", "name", boss);
         assertSays(provider.get("/receivers"), "panel has ended");
-        assertSays(provider.get("/"), "The integration panel is no longer called");
+        assertSays(provider.get("/"), "The webhook panel is no longer called");
     }
 }
