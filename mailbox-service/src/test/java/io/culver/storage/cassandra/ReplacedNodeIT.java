@@ -1,6 +1,7 @@
 package io.culver.storage.cassandra;
 
 import static io.culver.testkit.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.datastax.oss.driver.api.core.CqlSession;
@@ -14,6 +15,7 @@ import io.culver.testkit.cassandra.CommitLogSync;
 import io.culver.testkit.cassandra.NodeSetting;
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.proof.Proof;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,12 @@ class ReplacedNodeIT {
         return !session.getMetadata().getTokenMap().orElseThrow().getTokenRanges(node).isEmpty();
     }
 
+    private static double singleReplica(CqlSession session, CassandraConfig config) {
+        var meters = new SimpleMeterRegistry();
+        new StartupChecks(session, config).watchReplicas(meters);
+        return meters.get("culver_cassandra_single_replica").gauge().value();
+    }
+
     @Test
     void itGetsTheRangesOfTheDeadNode() {
         var setting = new NodeSetting(CommitLogSync.PERIODIC, Map.of(), NodeSetting.BRIEF);
@@ -70,6 +78,25 @@ class ReplacedNodeIT {
                 session.execute("DELETE FROM peers_v2 WHERE peer = '" + addresses.getFirst() + "'");
                 Node replacement = announce(session, node.datacenter(), addresses.getLast());
                 eventually(() -> hasRanges(session, replacement));
+            }
+        }
+    }
+
+    @Test
+    void aSingleReplicaIsReportedOnceTheRingHasTwoNodes() {
+        var setting = new NodeSetting(CommitLogSync.PERIODIC, Map.of(), NodeSetting.BRIEF);
+        try (CassandraProcess node = CassandraNode.ring(1, _ -> setting).getFirst()) {
+            var config =
+                    CassandraConfig.of(List.of(node.contactPoint()), node.datacenter())
+                            .withKeyspace("system", 1);
+            try (CqlSession session =
+                    new Connector(config).connectToKeyspace(new NodeStateListenerBase())) {
+                assertEquals(0, singleReplica(session, config));
+
+                var _ = announce(session, node.datacenter(), addresses.getFirst());
+
+                assertEquals(1, singleReplica(session, config));
+                assertEquals(0, singleReplica(session, config.withKeyspace("planned", 3)));
             }
         }
     }
