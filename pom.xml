@@ -8,7 +8,7 @@
   <packaging>pom</packaging>
 
   <name>Culver</name>
-  <description>An IMAP server for one machine or a cluster that loses no acknowledged mail.</description>
+  <description>A distributed IMAP and JMAP mail store for email providers.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

@@ -16,8 +16,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 public final class CommandGroups implements IHelpSectionRenderer {
     /** The first sentence of the README. */
     private static final String SENTENCE =
-            "Culver is an IMAP server for one machine or a cluster that loses no acknowledged mail,"
-                    + " and can bring back any mailbox as it was.";
+            "Culver is a distributed IMAP and JMAP mail store for email providers.";
 
     private static final List<Group> GROUPS =
             List.of(

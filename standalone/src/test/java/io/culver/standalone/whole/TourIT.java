@@ -22,8 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of the README in their order, but with other ports and directories. */
-class ReadmeIT {
+/** The commands of the tour in their order, but with other ports and directories. */
+class TourIT {
     private static final String CODE = "    ";
     private static final String PROMPT = "$ ";
     private static final String MESSAGE = "Subject: Old\n\nIt is old.\n";
@@ -32,7 +32,7 @@ class ReadmeIT {
 
     @TempDir private Path home;
 
-    /** A command, and the lines that the README shows below it. */
+    /** A command, and the lines that the tour shows below it. */
     private record Step(String command, boolean showsOutput, List<String> output) {}
 
     /** The script of a checkout would build, and replace the jars of this test. */
@@ -107,10 +107,10 @@ class ReadmeIT {
 
     /** In a block without prompts, each line is a command. */
     private List<Step> steps(String heading) throws IOException {
-        String readme = Files.readString(Path.of("../README.md"));
-        int begin = readme.indexOf("\n## " + heading + "\n");
+        String tour = Files.readString(Path.of("../docs/start/tour.md"));
+        int begin = tour.indexOf("\n## " + heading + "\n");
         String section =
-                readme.substring(begin, readme.indexOf("\n## ", begin + 1))
+                tour.substring(begin, tour.indexOf("\n## ", begin + 1))
                         .replace(":1993", ":" + tlsPort)
                         .replace("/tmp/", home + "/");
         List<Step> steps = new ArrayList<>();
