@@ -41,7 +41,7 @@ class MonitoringFilesTest {
     }
 
     private Set<String> documented() throws IOException {
-        String page = read("docs/operating/monitoring.md");
+        String page = read("docs/reference/metrics.md");
         Set<String> names = all(ROW, 1, page);
         ROW.matcher(page)
                 .results()
@@ -77,7 +77,7 @@ class MonitoringFilesTest {
     @Test
     void eachAlarmIsExplained() throws IOException {
         String rules = read("deploy/prometheus/culver.rules.yml");
-        assertEquals(all(ALERT, 1, rules), all(LISTED, 1, read("docs/operating/monitoring.md")));
+        assertEquals(all(ALERT, 1, rules), all(LISTED, 1, read("docs/reference/alerts.md")));
         assertEquals(all(ALERT, 1, rules).size(), RUNBOOK.matcher(rules).results().count());
         for (MatchResult runbook : RUNBOOK.matcher(rules).results().toList()) {
             Path page = tree.root().resolve("docs").resolve(runbook.group(1));

@@ -36,7 +36,7 @@ class OperatorPagesTest {
 
     @Test
     void hasEveryMetric() throws IOException {
-        String page = page("operating/monitoring.md");
+        String page = page("reference/metrics.md");
         Set<String> metrics = found(METRIC);
         assertTrue(metrics.size() > 30, metrics::toString);
         assertMissesNone(metrics, name -> page.contains("\n| `" + name + "` |"));
@@ -44,7 +44,7 @@ class OperatorPagesTest {
 
     @Test
     void hasEveryLimit() throws IOException {
-        String page = page("operating/repair.md");
+        String page = page("reference/limits.md");
         Set<String> limits =
                 Stream.of(
                                 io.culver.imap.limits.ClientLimit.values(),
@@ -63,7 +63,7 @@ class OperatorPagesTest {
     void listsEveryError() throws IOException {
         Set<String> errors = found(ERROR);
         assertTrue(errors.size() > 10, errors::toString);
-        String page = page("operating/repair.md");
+        String page = page("reference/logs.md");
         String rows =
                 FIRST_CELL
                         .matcher(page.substring(page.indexOf("## Errors in the log")))

@@ -35,7 +35,7 @@ class CapacityTest {
 
     @Test
     void pageAndDrawingFollowFromTheMeasurements() throws IOException {
-        Path text = ROOT.resolve("docs/operating/capacity.md");
+        Path text = ROOT.resolve("docs/reference/capacity.md");
         Path drawing = ROOT.resolve("docs/images/capacity.svg");
         // Later rows replace earlier ones. Only the notes of today's mail count.
         var results = Results.parse(kept("cluster").replaceAll("(?m)^#.*\n", "") + kept("today"));

@@ -40,10 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Health and metrics as {@code docs/operating/monitoring.md} describes them. */
+/** Health checks, and the metrics that {@code docs/reference/metrics.md} lists. */
 @Tag("slow")
 class ManagementTest {
-    private static final Path DOCUMENT = Path.of("..", "docs", "operating/monitoring.md");
+    private static final Path DOCUMENT = Path.of("..", "docs", "reference/metrics.md");
     private static final Pattern METRIC =
             Pattern.compile("(?m)^\\| `((?:culver|imap|rpc|search)_[a-z_]+)` \\|(.*)$");
 
