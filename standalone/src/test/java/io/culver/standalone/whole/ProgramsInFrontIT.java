@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real programs in front of Culver, with the configurations of {@code docs/operating/running.md}.
+ * Real programs in front of Culver, with the configurations of {@code docs/operating/proxies.md}.
  */
 @Proof
 @Timeout(300)
@@ -118,7 +118,7 @@ class ProgramsInFrontIT {
 
     /** The fenced blocks of the manual's section with this heading. */
     private static List<String> blocks(String heading) throws IOException {
-        String manual = Files.readString(Path.of("../docs/operating/running.md"));
+        String manual = Files.readString(Path.of("../docs/operating/proxies.md"));
         int start = manual.indexOf("#### " + heading + "\n");
         String section = manual.substring(start, manual.indexOf("\n##", start));
         return BLOCK.matcher(section).results().map(it -> onLoopback(it.group(1))).toList();
