@@ -119,7 +119,7 @@ class ProgramsInFrontIT {
     /** The fenced blocks of the manual's section with this heading. */
     private static List<String> blocks(String heading) throws IOException {
         String manual = Files.readString(Path.of("../docs/operating/proxies.md"));
-        int start = manual.indexOf("#### " + heading + "\n");
+        int start = manual.indexOf("### " + heading + "\n");
         String section = manual.substring(start, manual.indexOf("\n##", start));
         return BLOCK.matcher(section).results().map(it -> onLoopback(it.group(1))).toList();
     }
