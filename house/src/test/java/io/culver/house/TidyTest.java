@@ -182,13 +182,17 @@ class TidyTest {
 
     @Test
     void everyArchitectureDecisionIsNumberedInTurn() {
-        List<Path> records = tree.files(path -> path.toString().contains("/docs/adr/"));
+        List<Path> records = tree.files(TidyTest::isDecision);
         for (int i = 0; i < records.size(); i++) {
             String name = String.valueOf(records.get(i).getFileName());
             String number = String.format(Locale.ROOT, "%04d-", i + 1);
             assertEquals(number, name.substring(0, Math.min(5, name.length())), name);
         }
         assertFalse(records.isEmpty(), "no records");
+    }
+
+    private static boolean isDecision(Path path) {
+        return path.toString().contains("/docs/adr/") && !path.endsWith("adr/README.md");
     }
 
     private static boolean isTable(Path path) {
