@@ -1,4 +1,4 @@
-# Alarms for Prometheus: docs/operating/monitoring.md explains them, docs/operating/repair.md says what to do.
+# Alarms for Prometheus: docs/reference/alerts.md explains them, docs/operating/repair.md says what to do.
 groups:
   - name: culver
     rules:

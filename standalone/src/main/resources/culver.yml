@@ -11,7 +11,7 @@ culver:
   data: data
   # Whether the process serves test messages to itself for a few seconds, so that its first real requests are
   # not slow. A process with one role does this before it is ready, a process with all roles afterwards. See
-  # docs/operating/running.md#starting.
+  # docs/reference/processes.md#starting.
   warm-up: true
 
   imap:
@@ -27,7 +27,7 @@ culver:
     key: ""
     # A directory with certificates for other server names (SNI). Culver looks there and in subdirectories for
     # `NAME.crt` with `NAME.key`, and for `fullchain.pem` with `privkey.pem`. Changed files are loaded within
-    # seconds. See docs/operating/running.md#certificates.
+    # seconds. See docs/operating/tls.md#certificates-for-mail-programs.
     certificates: ""
     # Refuses the ciphers of TLS 1.2 that lack forward secrecy, on all ports for clients, also those of LMTP and
     # HTTP. Some old devices, such as scanners, have no other ciphers.
@@ -48,15 +48,15 @@ culver:
     # Networks of load balancers that send the PROXY protocol, version 1 or 2. Comma-separated, such as
     # `10.1.0.5, 10.2.0.0/24`. Each connection from these networks must begin with a PROXY header, and all
     # limits apply to the client address in that header. Any host in these networks can claim any address. See
-    # docs/operating/running.md#load-balancers.
+    # docs/operating/proxies.md.
     proxy-protocol-from: ""
     # Networks of proxies that end the TLS of all their clients, and cannot report that in a PROXY header, such
     # as nginx. Comma-separated. Their connections count as encrypted, in POP3 and ManageSieve, too. See
-    # docs/operating/running.md#a-proxy-that-ends-tls.
+    # docs/operating/proxies.md#tls-termination-at-a-proxy.
     tls-ended-by: ""
     # Networks of webmail and mail proxies that may name their client before the login: by ID in IMAP, by XCLIENT
     # in POP3 and ManageSieve. Comma-separated. Limits and logs then use that address. Never list a load
-    # balancer, which passes on the ID of any client. See docs/operating/running.md#programs-that-name-their-client.
+    # balancer, which passes on the ID of any client. See docs/operating/proxies.md#webmail-and-dovecots-proxy.
     client-address-from: ""
     # When the process stops, it closes this many connections a second, so that the clients do not all
     # log in again at the same time.
@@ -83,7 +83,7 @@ culver:
     certificate: ""
     key: ""
     # Networks of reverse proxies, comma-separated. Culver trusts their headers X-Forwarded-For and
-    # X-Forwarded-Proto, so these proxies may terminate TLS. See docs/integrating/http.md#behind-a-proxy.
+    # X-Forwarded-Proto, so these proxies may terminate TLS. See docs/integrating/http.md#put-a-reverse-proxy-in-front.
     trusted-proxies: ""
     # How many requests a second one front end accepts with one token. Further requests get the status 429.
     calls-per-second: 100
@@ -183,7 +183,7 @@ culver:
     # docs/moving-in/mailbox-names.md#utf-8.
     utf8: true
     # The name under which the mailboxes of other users appear. Cyrus calls it `user`. See
-    # docs/moving-in/mailbox-names.md#mailboxes-of-others.
+    # docs/moving-in/mailbox-names.md#rename-the-shared-namespaces.
     other-users: Other Users
     # The name under which the mailboxes of accounts without a user appear.
     shared: Shared
@@ -218,7 +218,7 @@ culver:
   # Culver can check the logins of users who send mail through an MTA. It speaks Dovecot's authentication
   # protocol. For the roles `all` and `lmtp`.
   auth:
-    # Whether to listen on the port. See docs/operating/logins.md#logins-at-the-mta.
+    # Whether to listen on the port. See docs/operating/logins.md#smtp-auth-logins-at-the-mta.
     enabled: false
     # The address and port to listen on. The protocol has no TLS, and any program that reaches the port can try
     # passwords without delay. 0 picks a free port.
@@ -231,7 +231,7 @@ culver:
   # Culver can answer three lookups of Postfix: which addresses exist, who may send from an address, and whether
   # an account is full. It speaks the socketmap and policy protocols. For the roles `all` and `lmtp`.
   lookup:
-    # Whether to listen on the port. See docs/integrating/postfix.md#lookups.
+    # Whether to listen on the port. See docs/reference/mta.md#lookups.
     enabled: false
     # The address and port to listen on. There is no TLS, and any program that reaches the port can find out
     # which users exist. 0 picks a free port.
@@ -249,12 +249,12 @@ culver:
     port: 4190
     # Scripts for all users, which run before and after each user's own script. Name a file, or a directory
     # whose `*.sieve` files run in the order of their names. The scripts are read at the start. See
-    # docs/integrating/sieve.md#scripts-for-all-users.
+    # docs/integrating/sieve.md#install-a-global-script-for-all-users.
     before: ""
     after: ""
     # The envelope sender of redirected mail. `sender` keeps the original sender, which fails SPF checks.
     # `recipient` uses the address to which the message came, which passes them. You can also give a fixed
-    # address, or `<>`. See docs/integrating/sieve.md#the-sender-of-forwarded-mail.
+    # address, or `<>`. See docs/integrating/sieve.md#let-forwarded-mail-pass-spf.
     redirect-sender: sender
     # How many addresses a script may notify of one message, from 0 to the value of `actions`.
     notifications: 4
@@ -269,7 +269,7 @@ culver:
     # `:contains` always reads the whole body.
     body-mebibytes: 4
     # The header field with the spam filter's result, such as `X-Spam-Status`. The Sieve test `spamtest` reads
-    # it. See docs/integrating/sieve.md#spam-and-viruses.
+    # it. See docs/integrating/sieve.md#set-up-spamtest-and-virustest.
     spam-header: ""
     # The spam score at which `spamtest` reaches its highest value: 10, or 100 percent.
     spam-score-max: 10
@@ -283,11 +283,11 @@ culver:
   login:
     # The SASL mechanisms with which clients may log in, comma-separated, the same in front ends and mailbox
     # nodes. LOGIN, SCRAM-SHA-256 and SCRAM-SHA-256-PLUS can be added. Without PLAIN and LOGIN, clients cannot
-    # send passwords, and IMAP's command LOGIN is disabled, too. See docs/operating/logins.md#mechanisms.
+    # send passwords, and IMAP's command LOGIN is disabled, too. See docs/reference/logins.md#mechanisms.
     mechanisms: PLAIN, EXTERNAL, OAUTHBEARER, XOAUTH2
     # Lets a client put two names into its login name. With the separator `*`, the name `ada*backup` logs in
     # with the password of `backup` and acts for `ada`. The separator is one of `*%/|!#`. If empty, names are
-    # not split. See docs/operating/logins.md#acting-for-others.
+    # not split. See docs/operating/logins.md#master-users.
     acting-separator: ""
     # A PEM file with the CAs that sign client certificates, and with their revocation lists, if they
     # have some. Clients can then log in by certificate (EXTERNAL). See
@@ -321,7 +321,7 @@ culver:
     # gets NO.
     searches-per-user: 2
     # After two wrong passwords for a user from one address, the next attempt waits this long. The delay doubles
-    # with each further wrong password. See docs/operating/logins.md#wrong-passwords.
+    # with each further wrong password. See docs/operating/logins.md#brute-force-protection.
     login-delay: 2s
     # The longest delay of a login. A client that would have to wait longer gets NO. At most `30s`, because
     # clients must log in within a minute.
@@ -351,20 +351,20 @@ culver:
     target: 127.0.0.1:7143
     # A node that starts takes its share of the accounts from the other nodes gradually, within this time. If
     # the accounts load slowly, it takes up to twice as long. From `0s`, which takes them at once, to `1h`. See
-    # docs/operating/running.md#joining.
+    # docs/reference/processes.md#joining.
     join-time: 60s
     # How long a node that stops may take to hand its accounts over to the other nodes. From `0s`, which stops
-    # at once, to `1h`. See docs/operating/running.md#stopping.
+    # at once, to `1h`. See docs/reference/processes.md#stopping.
     handover-time: 20s
     # Before that, how long it may serve on while no other node is ready, or one is joining. From `0s` to `1h`.
     successor-time: 0s
     # How long the history of an account is kept, such as `14d` or `12h`, unless the account has a retention of
     # its own. Within this time, you can restore deleted messages and accounts, and any mailbox as it was at any
-    # moment. See docs/operating/backup.md#deleted-mail.
+    # moment. See docs/operating/undo.md#deleted-mail.
     retention: 14d
     # Within which time a search index that has a copy loses the text of purged mail, `1d` to `365d`. Each purge
     # uploads most of the index again. Other indexes, and those of deleted accounts, do not wait.
-    # See docs/operating/search-nodes.md#deleted-mail.
+    # See docs/reference/search.md#deleted-mail.
     index-purge: 14d
     # Whether new mail with a file gets the keyword `$HasAttachment`. Turn it on only after all mailbox nodes run
     # 0.6. See docs/reference/mail-rules.md#attachments.
@@ -374,16 +374,16 @@ culver:
     swept-accounts-per-second: 10
     # How many messages the mailbox service scans itself for one SEARCH, if the search service is unavailable or
     # still indexes the account. It also stops at 64 MiB and after ten seconds. Larger searches are refused with
-    # UNAVAILABLE. 0 never scans. See docs/operating/search-nodes.md#searching-without-the-index.
+    # UNAVAILABLE. 0 never scans. See docs/reference/search.md#searching-without-the-index.
     scanned-messages: 2000
     # The percentage of the heap in which a mailbox node keeps accounts, 1 to 50. Accounts that do not fit are
     # loaded again at their next use. The cache for SORT and THREAD may take half as much in addition. See
-    # docs/operating/capacity.md#accounts-in-memory.
+    # docs/reference/capacity.md#accounts-in-memory.
     account-heap-percent: 25
     # A file with keys that encrypt the secrets in the store, such as app passwords and second factors. Each
     # line is a key of 32 octets in base64, as `openssl rand -base64 32` prints it. The first key encrypts, and
     # all keys decrypt. Use the same file on all mailbox nodes, and keep a copy. If empty, the secrets are not
-    # encrypted. See docs/operating/logins.md#keys.
+    # encrypted. See docs/operating/logins.md#encrypt-stored-credentials.
     credential-keys: ""
     # An `.mmdb` file that maps addresses to countries, such as `GeoLite2-Country.mmdb`. With it, Culver raises
     # an alert for a login from a new country. The file is read at the start. See
@@ -393,17 +393,17 @@ culver:
   accounts:
     # The domain that users may leave out of their login name. With `example.org`, the names `alice` and
     # `alice@example.org` lead to the same account, unless each name has an account of its own. Set the same
-    # value in all mailbox nodes. See docs/operating/running.md#names.
+    # value in all mailbox nodes. See docs/operating/accounts.md#login-names-and-aliases.
     default-domain: ""
     # The minimum length of a password that a user chooses. An operator's commands accept any length. See
-    # docs/operating/logins.md#passwords-that-users-choose.
+    # docs/reference/logins.md#password-policy.
     password-length: 8
     # How many cores of a mailbox node may hash passwords at a time; each takes 19 MiB. With 0, half of the
     # cores do, and the others remain for mail when many users log in at once.
     hashing-cores: 0
     # How long a mailbox node remembers that a password was right, so that the next login needs no hash; from
     # `0s` to `30d`. A new password and a disabled account count at once. See
-    # [Remembered passwords](../operating/logins.md#remembered-passwords).
+    # [Remembered passwords](../reference/logins.md#password-cache).
     remember-passwords: 1d
 
   # The quota of accounts for which `./culver account quota` has set none. Each value can be `unlimited`. Set
@@ -426,7 +426,7 @@ culver:
     password: ""
     password-file: ""
     # The path of a program that teaches a filter other than Rspamd. The program gets `spam` or `ham` and an id
-    # as arguments, and the message on its standard input. See docs/operating/spam.md#another-filter.
+    # as arguments, and the message on its standard input. See docs/operating/spam.md#spamassassin-or-another-filter.
     command: ""
     # How long the filter may take for one message, up to `10m`. After this time, the message is sent again.
     timeout: 30s
@@ -444,23 +444,23 @@ culver:
     port: 7144
     # The name by which accounts are routed to this search node. A named node that returns with its disk gets
     # the same accounts again, even at another address. Each node needs a name of its own. If empty, the node's
-    # entry in `target` is used, or its address. See docs/operating/search-nodes.md#names-of-nodes.
+    # entry in `target` is used, or its address. See docs/operating/search-nodes.md#name-the-nodes.
     name: ""
     # Where the mailbox service finds the search nodes, in the same form as `culver.mailbox.target`.
     target: 127.0.0.1:7144
     # Whether to index the text of attached documents, such as PDF, office documents and archives. Separate
     # processes read them, each with up to 256 MiB of heap. See
-    # docs/operating/search-nodes.md#attached-documents.
+    # docs/operating/search-nodes.md#search-in-attachments.
     attachments: true
     # When new mail is indexed: `eager` indexes it in batches of a hundred messages, `lazy` at the account's
-    # next search. See docs/operating/search-nodes.md#indexes.
+    # next search. See docs/reference/search.md#indexes.
     indexing: eager
     # How many indexes one process keeps open, 1 to 10000. Each takes a few MiB of heap, and dozens of file
     # handles and memory mappings; a large one counts as several. Opening another one takes milliseconds.
     open-indexes: 128
     # Whether to copy indexes into the store, so that a search node that takes over an account need not index
     # its mail again. `always`, `never`, or `auto`, which copies if search runs as a process of its own. See
-    # docs/operating/search-nodes.md#copies-of-indexes.
+    # docs/reference/search.md#copies-of-indexes.
     copies: auto
     # The copy of an index is updated after this many new messages, and when the process stops.
     copy-messages: 5000
@@ -469,7 +469,7 @@ culver:
     # How many MiB of copies one process writes per second.
     copy-mebibytes-per-second: 32
     # How many MiB of mail one process reads per second to index outdated messages again, as after an upgrade. See
-    # docs/operating/search-nodes.md#outdated-messages.
+    # docs/reference/search.md#outdated-messages.
     renewal-mebibytes-per-second: 8
 
   oidc:
@@ -528,14 +528,14 @@ culver:
     # The attribute with the login name of the user's account. It must have one value.
     name-attribute: uid
     # The attribute with the user's groups, such as `memberOf`. It works like `culver.oidc.groups-claim`. See
-    # docs/operating/logins.md#groups.
+    # docs/operating/ldap-oidc.md#take-groups-from-ldap-or-tokens.
     groups-attribute: ""
     # Whether a user without an account gets one at their first login, or with their first mail. See
-    # docs/operating/logins.md#accounts-at-the-first-login.
+    # docs/operating/ldap-oidc.md#create-accounts-at-the-first-login.
     add-accounts: false
     # Whether the directory has all users who have no password in Culver. The app passwords and sessions of anybody
     # else are then refused. Turn it off if some exist only at the OpenID provider. See
-    # docs/operating/logins.md#offboarding.
+    # docs/operating/offboarding.md#offboard-a-user.
     has-all-users: true
     # The attributes that can hold an entry's permanent id, separated by spaces; the first that it has counts. An account
     # refuses a later entry with the same name. Set "" if your directory gives entries new ids whenever it is loaded.
@@ -580,7 +580,7 @@ culver:
     # faster, and earlier versions refuse the store. See docs/operating/upgrading.md#one-process.
     upgrade-format: false
     # How often the store's files are rewritten, so that deleted data leave them. `0s` turns that off.
-    # See docs/operating/running.md#mail-on-the-disk.
+    # See docs/operating/running.md#encryption-at-rest.
     scrub-interval: 7d
 
   # Old mail can move to an S3 bucket. For the roles `all` and `mailbox`.
@@ -599,7 +599,7 @@ culver:
     access-key-file: ""
     secret-key-file: ""
     # For credentials that expire: a file with the session token, which is read again for each request. See
-    # docs/operating/object-storage.md#keys-that-expire.
+    # docs/operating/object-storage.md#s3-credentials.
     session-token-file: ""
     # The URL of a security token service from which Culver gets credentials, instead of configured ones.
     sts-endpoint: ""
@@ -634,14 +634,14 @@ culver:
     # Whether `delete-rows` may work with only one bucket.
     single-copy: false
     # A file with keys that encrypt the keys of accounts, in the format of `culver.mailbox.credential-keys`. If
-    # the file is lost, so is the mail in the bucket. See docs/operating/object-storage.md#keys.
+    # the file is lost, so is the mail in the bucket. See docs/operating/object-storage.md#encryption-keys.
     keys: ""
     # How many MiB a node writes to the bucket and reads back in a second. A message counts as at least 32 KiB.
     mebibytes-per-second: 64
     # The age at which mail moves to the bucket.
     after: 7d
     # Messages above this many KiB move within a day instead; 0 moves none early. 128 suits a cluster.
-    # See docs/operating/object-storage.md#large-mail.
+    # See docs/reference/object-storage.md#large-mail.
     early-kibibytes: 0
     # How long Culver waits after writing an object before it reads the object back to check it. Some servers
     # lose new objects.
@@ -670,7 +670,7 @@ culver:
     # The number of replicas. Use 3 for mail that matters. The value counts only when the keyspace is created.
     replication-factor: 1
     # The user, and the file with only the password, if Cassandra requires a login. A changed password is used
-    # for new connections, without a restart. See docs/operating/cassandra.md#access-to-cassandra.
+    # for new connections, without a restart. See docs/operating/cassandra.md#set-up-a-password-and-tls.
     username: ""
     password-file: ""
     # A PEM file with the CA that issues the certificates of the Cassandra nodes. Setting it turns TLS
@@ -696,18 +696,18 @@ culver:
 
   management:
     # Whether to serve health checks (`/health`) and metrics (`/prometheus`) over HTTP. See
-    # docs/operating/monitoring.md#health and docs/operating/monitoring.md#metrics.
+    # docs/operating/monitoring.md#health-checks and docs/reference/metrics.md#metrics.
     enabled: false
     # The address and port for health checks and metrics.
     address: 127.0.0.1
     port: 8143
     # A file with the least number of processes of each role, in lines such as `mailbox: 3`. Mailbox nodes read it again
-    # when it changes. See docs/operating/monitoring.md#one-look.
+    # when it changes. See docs/operating/monitoring.md#check-the-cluster.
     expected-processes: ""
 
   tracing:
     # The OpenTelemetry collector that gets traces by OTLP over gRPC, such as `http://127.0.0.1:4317`. If empty,
-    # tracing is off. See docs/operating/monitoring.md#traces.
+    # tracing is off. See docs/operating/logs.md#trace-slow-commands-with-opentelemetry.
     endpoint: ""
     # The share of IMAP commands that are traced, 0 to 1.
     ratio: 0.01

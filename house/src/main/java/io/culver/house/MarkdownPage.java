@@ -15,6 +15,7 @@ record MarkdownPage(List<String> lines) {
     private static final Pattern CODE = Pattern.compile("`[^`]*`");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("#+ (.*)");
+    private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\"></a>");
 
     /** A line by its number in the page, from 1. */
     record Line(int number, String text) {}
@@ -74,6 +75,7 @@ record MarkdownPage(List<String> lines) {
     Set<String> anchors() {
         Set<String> anchors = new HashSet<>();
         for (String line : lines) {
+            ANCHOR.matcher(line).results().forEach(it -> anchors.add(it.group(1)));
             var heading = HEADING.matcher(line);
             if (heading.matches()) {
                 anchors.add(

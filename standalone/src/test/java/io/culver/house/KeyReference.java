@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * The reference of configuration keys in Markdown, made from culver.yml.
  *
  * <p>A comment explains the keys that follow it, up to the next comment. A path such as {@code
- * docs/operating/logins.md#keys} in a comment becomes a link.
+ * docs/operating/logins.md#encrypt-stored-credentials} in a comment becomes a link.
  */
 final class KeyReference {
     private static final String SOURCE = "standalone/src/main/resources/culver.yml";

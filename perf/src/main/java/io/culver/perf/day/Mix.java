@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
  * @param weights for {@link #busiestSecond}, the number a day for each account
  */
 public record Mix(Map<Command, Integer> weights) {
-    /** The assumptions of {@code docs/operating/capacity.md}. */
+    /** The assumptions of {@code docs/reference/capacity.md}. */
     public static final Mix PROVIDER =
             new Mix(
                     Map.of(

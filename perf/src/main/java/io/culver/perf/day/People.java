@@ -13,7 +13,7 @@ import java.util.List;
 public record People(List<Login> accounts, int connected, int programs, int phones) {
     /**
      * The share of users that are connected at the busiest time: {@code
-     * docs/operating/capacity.md}.
+     * docs/reference/capacity.md}.
      */
     public static final double CONNECTED = 0.3;
 
@@ -29,7 +29,7 @@ public record People(List<Login> accounts, int connected, int programs, int phon
         }
     }
 
-    /** As many are connected as {@code docs/operating/capacity.md} assumes. */
+    /** As many are connected as {@code docs/reference/capacity.md} assumes. */
     public static People of(List<Login> accounts) {
         return of(accounts, CONNECTED);
     }

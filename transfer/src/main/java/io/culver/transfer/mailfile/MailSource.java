@@ -34,7 +34,7 @@ public interface MailSource {
      */
     void read(MailVisitor visitor) throws IOException;
 
-    /** Mail in files. {@code docs/moving-in/import-export.md} lists the formats. */
+    /** Mail in files. {@code docs/reference/import-formats.md} lists the formats. */
     static MailSource of(Path path, Clock clock) throws IOException {
         return of(path, false, Optional.empty(), clock);
     }
