@@ -9,11 +9,11 @@ import java.util.Optional;
 /** The name of a receiver within its domain. */
 public record ReceiverName(String value) implements TextValue {
     /** The help text of the argument. */
-    static final String TEXT = "The name of the receiver.";
+    static final String TEXT = "The name of the webhook.";
 
     /** The help text of the domain beside it. */
     static final String DOMAIN =
-            "The domain of the receiver. Without it, a receiver of all domains is meant.";
+            "The domain of the webhook. Without it, a webhook of all domains is meant.";
 
     public ReceiverName {
         var _ = new EventReceiver.Name(value, Optional.empty());
