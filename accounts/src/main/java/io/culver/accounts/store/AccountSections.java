@@ -187,8 +187,8 @@ public final class AccountSections {
     public static final Section ALIASES_IN =
             new Section(
                     "journal-aliases PART DOMAIN",
-                    "id of an account, and its alias unless it is deleted",
-                    "none: the index of the aliases that accounts of other domains have",
+                    "account id and alias; the id alone if deleted",
+                    "none: the index of other domains' aliases in it",
                     new Bound("a 32nd of such aliases in the domain", "those that were removed"),
                     Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the alias")));
 

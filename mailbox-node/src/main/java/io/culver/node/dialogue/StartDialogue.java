@@ -23,7 +23,7 @@ import java.util.Optional;
         atStandby = true,
         text = {
             "Makes all front ends log what the clients of an account, or at an address, send and get.",
-            "Covers IMAP, LMTP and ManageSieve. Passwords and tokens are never logged."
+            "Covers IMAP, POP3, LMTP and ManageSieve. Passwords and tokens are never logged."
         })
 public record StartDialogue(
         @Argument(label = "NAME", text = "The account's login name.") Optional<LoginName> account,

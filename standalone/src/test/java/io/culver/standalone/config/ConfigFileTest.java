@@ -188,21 +188,7 @@ class ConfigFileTest {
                     new OidcSettings(
                             "", "", "", "", "", "", "email", "", false, false, "never", "", ""),
                     settings.oidc());
-            assertEquals(
-                    new LdapSettings(
-                            "",
-                            true,
-                            "",
-                            "",
-                            "",
-                            "",
-                            "(uid={user})",
-                            "uid",
-                            "",
-                            false,
-                            true,
-                            "entryUUID objectGUID nsUniqueId"),
-                    settings.ldap());
+            assertDefaultsOfLdap(settings);
             assertEquals(new ServicesSettings("", "", "", false, false), settings.services());
             assertEquals(new AdministrationSettings(0), settings.administration());
             assertEquals(new EmbeddedSettings(64, false, Duration.ofDays(7)), settings.embedded());
@@ -411,5 +397,23 @@ class ConfigFileTest {
         for (String key : ConfigFile.defaults().keySet()) {
             assertTrue(sources.indexOf("@Property(name = \"" + key + "\")") >= 0, key);
         }
+    }
+
+    private static void assertDefaultsOfLdap(Settings settings) {
+        assertEquals(
+                new LdapSettings(
+                        "",
+                        true,
+                        "",
+                        "",
+                        "",
+                        "",
+                        "(uid={user})",
+                        "uid",
+                        "",
+                        false,
+                        true,
+                        "entryUUID objectGUID nsUniqueId"),
+                settings.ldap());
     }
 }
