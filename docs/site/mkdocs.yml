@@ -5,11 +5,15 @@ site_dir: site
 # Keeps the pages' paths, so that the relative links in their HTML hold.
 use_directory_urls: false
 theme:
-  font: false # loads nothing from other servers
+  font: false
   features: [navigation.tabs, navigation.sections, content.code.copy]
 markdown_extensions:
   - tables
-  - pymdownx.superfences
-  # Nested lists are indented by two spaces.
-  - mdx_truly_sane_lists
+  - sane_lists
+  - pymdownx.superfences:
+      # The browser loads the script that draws these diagrams from the internet.
+      custom_fences:
+        - name: mermaid
+          class: mermaid
+          format: !!python/name:pymdownx.superfences.fence_code_format
   - toc: {permalink: true}

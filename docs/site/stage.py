@@ -4,6 +4,7 @@ import json
 import os
 import re
 import shutil
+import subprocess
 import sys
 from pathlib import Path
 
@@ -53,13 +54,15 @@ def navigation() -> Navigation:
 
 
 def stage(folder: Path) -> None:
-    for file in files():
-        copy = folder / "pages" / file
+    copies = {file: folder / "pages" / file for file in files()}
+    for file, copy in copies.items():
         copy.parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(file, copy)
+    # The pages are CommonMark, but the generator needs nested blocks indented by four spaces, and empty lines between them.
+    subprocess.run(["mdformat", "--no-validate", "--number", folder / "pages"], check=True)
+    for file, copy in copies.items():
         if file.suffix == ".md" and not SEARCHED.fullmatch(str(file)):
-            copy.write_text(NOT_SEARCHED + file.read_text("utf-8"), "utf-8")
-        else:
-            shutil.copy(file, copy)
+            copy.write_text(NOT_SEARCHED + copy.read_text("utf-8"), "utf-8")
     settings = Path("docs/site/mkdocs.yml").read_text("utf-8")
     (folder / "mkdocs.yml").write_text(f"{settings}nav: {json.dumps(navigation())}\n", "utf-8")
 
