@@ -3,6 +3,7 @@ package io.culver.faults.nemesis;
 import io.culver.standalone.whole.ProcessHost;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.transcript.CoveringTranscripts;
+import io.culver.testkit.transcript.Transcripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,21 @@ abstract class UpgradeJourney {
                     "quota/without-limits.imap",
                     "qresync/sequence-match.imap",
                     "replace/two-sessions.imap");
+
+    /**
+     * Transcripts in which a new mailbox takes a vacant special use. Mailbox nodes decide that,
+     * since 0.6.
+     */
+    private static final Set<String> WITH_VACANT_USE =
+            Set.of(
+                    "appendlimit/announced-and-enforced.imap",
+                    "base/denormalized-names.imap",
+                    "base/names-in-utf7-and-utf8.imap",
+                    "programs/horde.imap",
+                    "programs/roundcube.imap",
+                    "utf8/names-in-both-forms.imap");
+
+    private static final Path TRANSCRIPTS = Path.of("../frontend-imap/src/test/transcripts");
 
     private final EarlierVersion version;
     private Path release;
@@ -90,7 +106,7 @@ abstract class UpgradeJourney {
         storm.replace(cluster.searches.getLast(), THIS_VERSION);
         storm.replace(cluster.frontends.getLast(), THIS_VERSION);
         return transcripts(
-                Path.of("../frontend-imap/src/test/transcripts"), cluster.frontends.getLast());
+                TRANSCRIPTS, release.resolve("transcripts"), cluster.frontends.getLast());
     }
 
     @Test
@@ -123,7 +139,8 @@ abstract class UpgradeJourney {
     @TestFactory
     @Order(6)
     Stream<DynamicTest> theEarlierFrontEndMatchesItsTranscripts() throws IOException {
-        return transcripts(release.resolve("transcripts"), cluster.frontends.getFirst());
+        return transcripts(
+                release.resolve("transcripts"), TRANSCRIPTS, cluster.frontends.getFirst());
     }
 
     @TestFactory
@@ -151,15 +168,26 @@ abstract class UpgradeJourney {
         storm.endAndCheck();
     }
 
-    private Stream<DynamicTest> transcripts(Path folder, ClusterProcess frontend)
-            throws IOException {
+    private Stream<DynamicTest> transcripts(
+            Path ofFrontEnd, Path ofMailboxNodes, ClusterProcess frontend) throws IOException {
         var host = new ProcessHost(cluster.mailboxes.getFirst().data(), frontend.port());
-        return CoveringTranscripts.in(folder, host).filter(it -> isCommon(it.getDisplayName()));
+        Stream<DynamicTest> common =
+                CoveringTranscripts.in(ofFrontEnd, host)
+                        .filter(it -> isCommon(it.getDisplayName()));
+        if (version != EarlierVersion.last()) {
+            return common; // its transcripts differ from today's in other lines, too
+        }
+        return Stream.concat(
+                common,
+                Transcripts.in(ofMailboxNodes, host)
+                        .filter(it -> WITH_VACANT_USE.contains(it.getDisplayName())));
     }
 
     /** Whether both versions behave as the transcript says. */
     private boolean isCommon(String transcript) {
         boolean hasChanged = version.isBefore(EarlierVersion.THIRD) && CHANGED.contains(transcript);
-        return !hasChanged && Files.exists(release.resolve("transcripts").resolve(transcript));
+        return !hasChanged
+                && !WITH_VACANT_USE.contains(transcript)
+                && Files.exists(release.resolve("transcripts").resolve(transcript));
     }
 }
