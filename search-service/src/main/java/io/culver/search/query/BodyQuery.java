@@ -85,16 +85,19 @@ final class BodyQuery extends Query {
         String word = token.text();
         if (word.length() > TextTerms.WORD_MAX) { // indexed in pieces
             int half = Character.isLowSurrogate(word.charAt(TextTerms.WORD_MAX)) ? 1 : 0;
-            dictionaryScans.add(scan(ANY, contains(word.substring(0, TextTerms.WORD_MAX - half))));
+            scanWords(contains(word.substring(0, TextTerms.WORD_MAX - half)));
             return;
         }
         switch (token.match()) {
             case EQUAL -> terms.add(term(word));
             case PREFIX -> prefixes.add(scan(word, contains(ANY)));
-            case SUFFIX ->
-                    dictionaryScans.add(scan(ANY, new TermMatcher.EndsWith(new BytesRef(word))));
-            case SUBSTRING -> dictionaryScans.add(scan(ANY, contains(word)));
+            case SUFFIX -> scanWords(new TermMatcher.EndsWith(new BytesRef(word)));
+            case SUBSTRING -> scanWords(contains(word));
         }
+    }
+
+    private void scanWords(TermMatcher matcher) {
+        dictionaryScans.add(TermScan.ofWords(matcher, timeout));
     }
 
     private void requireBigrams(QueryToken token) {

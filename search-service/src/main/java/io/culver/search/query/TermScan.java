@@ -1,6 +1,7 @@
 package io.culver.search.query;
 
 import io.culver.search.index.CancelledException;
+import io.culver.search.index.IndexFields;
 import java.io.IOException;
 import java.util.Objects;
 import org.apache.lucene.index.FilteredTermsEnum;
@@ -14,6 +15,7 @@ import org.apache.lucene.search.QueryVisitor;
 import org.apache.lucene.util.AttributeSource;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.StringHelper;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Documents with a term that a {@link TermMatcher} accepts. Reads all terms of a field that begin
@@ -26,13 +28,37 @@ final class TermScan extends MultiTermQuery {
     private final QueryTimeout timeout;
 
     /**
+     * The matcher accepts no term that begins with a character for private use, so these are
+     * skipped.
+     */
+    private final boolean seeksWord;
+
+    /**
      * @param prefix of the terms to read; {@code matcher} gets the rest of each
      */
     TermScan(String field, BytesRef prefix, TermMatcher matcher, QueryTimeout timeout) {
+        this(field, prefix, matcher, timeout, false);
+    }
+
+    private TermScan(
+            String field,
+            BytesRef prefix,
+            TermMatcher matcher,
+            QueryTimeout timeout,
+            boolean seeksWord) {
         super(field, CONSTANT_SCORE_REWRITE);
+        this.seeksWord = seeksWord;
         this.prefix = prefix;
         this.matcher = matcher;
         this.timeout = timeout;
+    }
+
+    /**
+     * Scans the words of bodies, but not the digests of links' tokens, which are many of the terms
+     * of today's mail.
+     */
+    static TermScan ofWords(TermMatcher matcher, QueryTimeout timeout) {
+        return new TermScan(IndexFields.BODY_TERMS, new BytesRef(), matcher, timeout, true);
     }
 
     @Override
@@ -82,11 +108,18 @@ final class TermScan extends MultiTermQuery {
     private final class Matches extends FilteredTermsEnum {
         private static final int TERMS_PER_CHECK = 1 << 12;
 
+        /** The first octet of U+E000 to U+EFFF in UTF-8. */
+        private static final byte PRIVATE_USE = (byte) 0xEE;
+
         private int seen;
 
         Matches(TermsEnum terms) {
             super(terms);
-            setInitialSeekTerm(prefix);
+        }
+
+        @Override
+        protected BytesRef nextSeekTerm(@Nullable BytesRef current) {
+            return current == null ? prefix : new BytesRef(new byte[] {PRIVATE_USE + 1});
         }
 
         @Override
@@ -94,7 +127,10 @@ final class TermScan extends MultiTermQuery {
             if (++seen % TERMS_PER_CHECK == 0 && timeout.shouldExit()) {
                 throw new CancelledException();
             }
-            if (!StringHelper.startsWith(term, prefix)) {
+            if (seeksWord && term.length > 0 && term.bytes[term.offset] == PRIVATE_USE) {
+                return AcceptStatus.NO_AND_SEEK;
+            }
+            if (prefix.length > 0 && !StringHelper.startsWith(term, prefix)) {
                 return AcceptStatus.END;
             }
             boolean isMatch =
