@@ -180,7 +180,7 @@ final class AccountScenes {
                         .then("group add {group:'team@a.example', user:$ada}"),
                 Scene.of("group delete {group:'empty@a.example'}")
                         .after(
-                                "mailbox share {account:$ada, mailbox:'INBOX', with:'$empty@a.example', rights:'lr'}")
+                                "mailbox share {account:$ada, mailbox:'INBOX', with:'\\u0024empty@a.example', rights:'lr'}")
                         .with(MANY),
                 Scene.of("group address add" + ADDRESS).then("group address remove" + ADDRESS),
                 Scene.of("group address remove" + ADDRESS).after("group address add" + ADDRESS));
