@@ -599,7 +599,7 @@ culver:
     access-key-file: ""
     secret-key-file: ""
     # For credentials that expire: a file with the session token, which is read again for each request. See
-    # docs/operating/object-storage.md#s3-credentials.
+    # docs/operating/object-storage.md#set-or-rotate-the-s3-access-key.
     session-token-file: ""
     # The URL of a security token service from which Culver gets credentials, instead of configured ones.
     sts-endpoint: ""
