@@ -5,6 +5,7 @@ site_dir: site
 # Keeps the pages' paths, so that the relative links in their HTML hold.
 use_directory_urls: false
 theme:
+  custom_dir: theme
   font: false
   features: [navigation.tabs, navigation.sections, content.code.copy]
 markdown_extensions:

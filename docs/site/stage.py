@@ -16,6 +16,8 @@ ENTRY = re.compile(r"\[([^]]+)\]\(([^)#]+\.md)\)")
 SEARCHED = re.compile(r"docs/(start|concepts|operating|moving-in|integrating|reference|releases)/.*|deploy/.*|perf/results/.*|SECURITY\.md")
 NOT_SEARCHED = "---\nsearch:\n  exclude: true\n---\n"
 
+RESULTS = '# Search\n\n<ol id="results">Searching…</ol>\n\n<script type="module" src="search.js"></script>\n'
+
 Navigation = list[dict[str, "str | Navigation"]]
 
 
@@ -63,6 +65,7 @@ def stage(folder: Path) -> None:
     for file, copy in copies.items():
         if file.suffix == ".md" and not SEARCHED.fullmatch(str(file)):
             copy.write_text(NOT_SEARCHED + copy.read_text("utf-8"), "utf-8")
+    (folder / "pages/find.md").write_text(NOT_SEARCHED + RESULTS, "utf-8")
     settings = Path("docs/site/mkdocs.yml").read_text("utf-8")
     (folder / "mkdocs.yml").write_text(f"{settings}nav: {json.dumps(navigation())}\n", "utf-8")
 
