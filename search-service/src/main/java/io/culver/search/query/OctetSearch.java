@@ -12,6 +12,12 @@ import org.apache.lucene.util.BytesRef;
 final class OctetSearch implements TermMatcher {
     private static final int SHORT = 64;
 
+    /**
+     * In a text of up to this length, such as a word, the copy for the JDK's search costs more than
+     * it saves.
+     */
+    private static final int WORD = 32;
+
     private final byte[] needle;
 
     /** The needle as ISO 8859-1, with one character for each octet. */
@@ -52,10 +58,26 @@ final class OctetSearch implements TermMatcher {
         if (to - from < needle.length) {
             return false;
         }
+        if (to - from <= WORD) {
+            return isInWord(octets, from, to);
+        }
         return isShort()
                 ? new String(octets, from, to - from, StandardCharsets.ISO_8859_1)
                         .contains(characters)
                 : isLongIn(octets, from, to);
+    }
+
+    private boolean isInWord(byte[] octets, int from, int to) {
+        for (int start = from; start <= to - needle.length; start++) {
+            int matched = 0;
+            while (matched < needle.length && octets[start + matched] == needle[matched]) {
+                matched++;
+            }
+            if (matched == needle.length) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isLongIn(byte[] octets, int from, int to) {

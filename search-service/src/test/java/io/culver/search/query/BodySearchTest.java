@@ -36,6 +36,7 @@ class BodySearchTest {
             delimiter = '|',
             value = {
                 "We swim at noon. | SWIM",
+                "word \uE000\uE001 𐐀𐐁𐐂 | 𐐁", // a word whose term follows those of digests
                 "We swim at noon. | wim a",
                 "We swim at noon. | im at noo",
                 "We swim at noon. | m at n",
