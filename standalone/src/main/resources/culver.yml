@@ -537,9 +537,9 @@ culver:
     # else are then refused. Turn it off if some exist only at the OpenID provider. See
     # docs/operating/offboarding.md#offboard-a-user.
     has-all-users: true
-    # The attributes that can hold an entry's permanent id, separated by spaces; the first that it has counts. An account
+    # The attributes that can hold an entry's permanent id, separated by commas; the first that it has counts. An account
     # refuses a later entry with the same name. Set "" if your directory gives entries new ids whenever it is loaded.
-    id-attributes: entryUUID objectGUID nsUniqueId
+    id-attributes: entryUUID,objectGUID,nsUniqueId
 
   services:
     # Three PEM files by which the processes of a cluster trust each other: the certificate of this process, its

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs a server and commands of {@code culver} in this process. */
-final class Commands {
+public final class Commands {
     static final String PASSWORD = "correct horse";
 
     private Commands() {}
@@ -55,7 +55,7 @@ final class Commands {
     }
 
     /** Runs a command, checks its exit code, and returns the lines that it printed. */
-    static List<String> run(int exit, String... arguments) {
+    public static List<String> run(int exit, String... arguments) {
         var output = new ByteArrayOutputStream();
         PrintStream before = System.out;
         System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));

@@ -413,7 +413,7 @@ class ConfigFileTest {
                         "",
                         false,
                         true,
-                        "entryUUID objectGUID nsUniqueId"),
+                        "entryUUID,objectGUID,nsUniqueId"),
                 settings.ldap());
     }
 }

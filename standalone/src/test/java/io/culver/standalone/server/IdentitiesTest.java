@@ -1,12 +1,16 @@
 package io.culver.standalone.server;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
+import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.SearchScope;
 import com.unboundid.ldif.LDIFException;
+import io.culver.standalone.Commands;
 import io.culver.standalone.config.Settings;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
@@ -82,9 +86,22 @@ class IdentitiesTest {
                 client.login("grace", "secret").orThrow();
                 client.command("SELECT INBOX").orThrow();
             }
+            assertThatALaterEntryIsRefused(directory, server);
         } finally {
             provider.shutdown();
             directory.shutDown(true);
+        }
+    }
+
+    private void assertThatALaterEntryIsRefused(
+            InMemoryDirectoryServer directory, CulverServer server) throws LDAPException {
+        Entry grace = directory.searchForEntry(BASE, SearchScope.SUB, "(uid=grace)");
+        directory.delete(grace.getDN());
+        directory.add(grace);
+        try (ImapClient client = connect(server)) {
+            assertFalse(client.login("grace", "secret").isOk());
+            Commands.run(0, "account", "--data=" + data, "relink", "grace");
+            client.login("grace", "secret").orThrow();
         }
     }
 

@@ -35,5 +35,8 @@ public record LdapConfig(
     public LdapConfig {
         servers = List.copyOf(servers);
         idAttributes = List.copyOf(idAttributes);
+        if (idAttributes.stream().anyMatch(it -> it.contains(" "))) {
+            throw new IllegalArgumentException("separate the id-attributes by commas");
+        }
     }
 }
