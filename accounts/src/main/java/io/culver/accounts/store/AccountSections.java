@@ -155,16 +155,11 @@ public final class AccountSections {
 
     public static final Section LEFT =
             new Section(
-                    "left-XYZ",
+                    "journal-left-XYZ",
                     Section.ACCOUNT_ID,
                     "none: the LDAP directory no longer has the person",
                     Bound.readByName("such accounts / 4,096"),
-                    Fate.ofAccount(
-                            Fate.Standby.LOCAL,
-                            Fate.Pack.STAYS,
-                            IGNORED,
-                            SKIPPED,
-                            Erasure.WITH_MAIL));
+                    Fate.ofAccount(SHIPPED, Fate.Pack.STAYS, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
     public static final Section LDAP_ENTRIES =
             new Section(

@@ -226,7 +226,7 @@ public record ShowAccount(
         it.person().ifPresent(name -> out.line("person: %s", name));
         it.unfinished().ifPresent(rest -> out.line("unfinished: %s", rest.text()));
         if (it.missingInLdap()) {
-            out.line("ldap: its entry was missing at the last check");
+            out.line("ldap: its entry was missing or replaced at the last check");
         }
         if (it.suspended()) {
             out.line("domain: suspended");

@@ -59,7 +59,7 @@ abstract class WholeAccountContract {
                     "intents/SLICE", // only while an operation runs
                     "arriving-XYZ",
                     "journal-former-XYZ", // only of deleted accounts
-                    "left-XYZ",
+                    "journal-left-XYZ",
                     "journal-ldap-XYZ",
                     "hold-XYZ",
                     "lingering-hold-XYZ",
