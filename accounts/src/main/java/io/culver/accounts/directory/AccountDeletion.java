@@ -43,6 +43,7 @@ public final class AccountDeletion {
     private final List<Eraser> erasers = new CopyOnWriteArrayList<>();
 
     private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
+    private volatile Consumer<Deletion> reopening = _ -> {};
 
     /**
      * Is called while an account's mail is still open, or still closed. Each call can be repeated.
@@ -88,6 +89,18 @@ public final class AccountDeletion {
 
     public FormerAccounts former() {
         return new FormerAccounts(store.registry());
+    }
+
+    public EndedNames ended() {
+        return new EndedNames(store.registry(), clock);
+    }
+
+    /**
+     * Sets what runs once an undeleted account is open, and before others find its shares. It may
+     * be repeated.
+     */
+    public void onReopening(Consumer<Deletion> step) {
+        reopening = step;
     }
 
     public void add(Watcher watcher) {
@@ -291,7 +304,7 @@ public final class AccountDeletion {
                         .findDeletion(account)
                         .filter(it -> isRestorable(it) && hasLog(account) && findLive(it).isEmpty())
                         .orElseThrow(AccountNames::unknown);
-        DirectoryEntry entry = allowed.apply(deletion.entry());
+        DirectoryEntry entry = allowed.apply(ended().remainderOf(deletion));
         boolean isBack =
                 directory.add(entry)
                         || directory.add(entry.with(entry.login(), freeAliases(entry)))
@@ -310,6 +323,7 @@ public final class AccountDeletion {
     private void reopen(DirectoryEntry entry) {
         watchers.forEach(it -> it.beforeOpening(entry.account()));
         mail.open(entry.account());
+        directory.findDeletion(entry.account()).ifPresent(reopening);
         keep(entry);
     }
 

@@ -182,10 +182,18 @@ public final class AccountSections {
     public static final Section ALIASES_IN =
             new Section(
                     "journal-aliases PART DOMAIN",
-                    "account id and alias; the id alone if deleted",
+                    "account id and alias",
                     "none: the index of other domains' aliases in it",
                     new Bound("a 32nd of such aliases in the domain", "those that were removed"),
                     Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the alias")));
+
+    public static final Section ENDED =
+            new Section(
+                    "journal-ended PART",
+                    "digest of a domain or a group",
+                    "when it was last erased, in ISO 8601",
+                    Bound.readByName("erased domains and groups / 256"),
+                    Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.leaves("a digest")));
 
     public static final Section DELETED_AS =
             new Section(
@@ -227,7 +235,8 @@ public final class AccountSections {
                     FORMER,
                     LEFT,
                     LDAP_ENTRIES,
-                    ALIASES_IN);
+                    ALIASES_IN,
+                    ENDED);
 
     private AccountSections() {}
 }

@@ -2,7 +2,6 @@ package io.culver.node.domain;
 
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.hosting.HostedDomains;
-import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.round.Round;
@@ -41,10 +40,8 @@ public final class AliasErasure {
         for (var holders = aliases.in(domain).iterator(); holders.hasNext(); ) {
             ForeignAliases.Holder holder = holders.next();
             if (aliases.isLive(holder)) {
-                remove(holder.alias().orElseThrow());
+                remove(holder.alias());
                 count++;
-            } else if (wouldReturn(holder)) {
-                accounts.deletion().former().add(holder.account());
             }
             aliases.remove(holder);
         }
@@ -60,20 +57,5 @@ public final class AliasErasure {
                 .with("user.target.name", login.value())
                 .with("user.changes.name", alias.value())
                 .log("Alias removed with its domain");
-    }
-
-    /** An undeletion brings the aliases back, so it is left to those who have all domains. */
-    private boolean wouldReturn(ForeignAliases.Holder holder) {
-        return aliases.domains()
-                .directory()
-                .findDeletion(holder.account())
-                .filter(accounts.deletion()::isRestorable)
-                .filter(it -> aliases.ofDeleted(it.entry()).contains(holder))
-                .isPresent();
-    }
-
-    /** The account can no longer be undeleted. */
-    void forget(DirectoryEntry account) {
-        aliases.ofDeleted(account).forEach(aliases::remove);
     }
 }

@@ -59,6 +59,7 @@ public record DomainErasure(
         if (hasAccounts(domain)) {
             return Optional.empty();
         }
+        accounts.deletion().ended().add(domain);
         addresses.removeAll(domain);
 
         return Optional.of(

@@ -4,7 +4,6 @@ import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.hosting.SuspendedDomains;
 import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.store.DeletionIndex;
-import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.StoreCopy;
@@ -109,13 +108,6 @@ public record DomainTopic(
                 Round.every(DomainLimits.BETWEEN_SETTLINGS, "ledgers", this::settle)
                         .lengthy()
                         .firstAfter(DomainLimits.BETWEEN_SETTLINGS));
-    }
-
-    @Override
-    public void erase(DirectoryEntry account) {
-        if (!copy.isHeld()) { // a standby gets the rows from its primary
-            erasure.aliases().forget(account);
-        }
     }
 
     private void settle(Pass pass) {

@@ -29,31 +29,24 @@ record ForeignAliases(Registry registry, HostedDomains domains) implements Direc
     /** The partitions of a domain. A stored format. */
     private static final int PARTS = 32;
 
-    /**
-     * A row.
-     *
-     * @param alias absent for a deleted account, which its id finds
-     */
-    record Holder(DomainName domain, AccountId account, Optional<LoginName> alias) {
+    /** A row. */
+    record Holder(DomainName domain, AccountId account, LoginName alias) {
         private String key() {
-            return account + alias.map(it -> " " + it).orElse("");
+            return account + " " + alias;
         }
 
         private static Holder parse(DomainName domain, String key) {
             String[] words = key.split(" ", 2);
             return new Holder(
-                    domain,
-                    new AccountId(UUID.fromString(words[0])),
-                    Stream.of(words).skip(1).findAny().map(LoginName::new));
+                    domain, new AccountId(UUID.fromString(words[0])), new LoginName(words[1]));
         }
     }
 
     @Override
     public Consumer<Boolean> changing(
             Optional<DirectoryEntry> before, Optional<DirectoryEntry> after) {
-        List<Holder> had = before.map(this::ofLive).orElse(List.of());
-        List<Holder> gets =
-                after.map(this::ofLive).or(() -> before.map(this::ofDeleted)).orElse(List.of());
+        List<Holder> had = before.map(this::of).orElse(List.of());
+        List<Holder> gets = after.map(this::of).orElse(List.of());
         List<Holder> added = gets.stream().filter(it -> !had.contains(it)).toList();
         List<Holder> lost = had.stream().filter(it -> !gets.contains(it)).toList();
         added.forEach(this::add);
@@ -62,7 +55,7 @@ record ForeignAliases(Registry registry, HostedDomains domains) implements Direc
 
     private void tidy(Holder holder) {
         try {
-            if (holder.alias.isPresent() && !isLive(holder)) {
+            if (!isLive(holder)) {
                 remove(holder);
                 if (isLive(holder)) { // the account has got it back meanwhile
                     add(holder);
@@ -78,29 +71,22 @@ record ForeignAliases(Registry registry, HostedDomains domains) implements Direc
 
     /** Whether the account has this alias now. */
     boolean isLive(Holder holder) {
-        return holder.alias
-                .flatMap(domains.directory()::find)
-                .filter(it -> ofLive(it).contains(holder))
+        return domains.directory()
+                .find(holder.alias)
+                .filter(it -> of(it).contains(holder))
                 .isPresent();
     }
 
-    private List<Holder> ofLive(DirectoryEntry entry) {
+    private List<Holder> of(DirectoryEntry entry) {
         Optional<DomainName> own = domains.domainOf(entry.login());
         List<Holder> all = new ArrayList<>();
         for (LoginName alias : entry.aliases()) {
             Optional<DomainName> domain = domains.domainOf(alias);
             if (domain.isPresent() && !domain.equals(own)) {
-                all.add(new Holder(domain.get(), entry.account(), Optional.of(alias)));
+                all.add(new Holder(domain.get(), entry.account(), alias));
             }
         }
         return all;
-    }
-
-    List<Holder> ofDeleted(DirectoryEntry entry) {
-        return ofLive(entry).stream()
-                .map(it -> new Holder(it.domain, it.account, Optional.empty()))
-                .distinct()
-                .toList();
     }
 
     /** Reads as the rows are needed. */
@@ -113,14 +99,7 @@ record ForeignAliases(Registry registry, HostedDomains domains) implements Direc
         domains.directory()
                 .forEach(it -> {
                     between.run();
-                    ofLive(it).forEach(this::add);
-                });
-        domains.directory()
-                .forEachDeletion(it -> {
-                    between.run();
-                    if (!it.isErased()) {
-                        ofDeleted(it.entry()).forEach(this::add);
-                    }
+                    of(it).forEach(this::add);
                 });
     }
 

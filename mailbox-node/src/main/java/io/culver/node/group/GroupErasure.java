@@ -1,11 +1,14 @@
 package io.culver.node.group;
 
 import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.directory.EndedNames;
 import io.culver.accounts.directory.Groups;
 import io.culver.accounts.hosting.GroupAddresses;
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
+import io.culver.model.AclIdentifier;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.node.mailbox.GivenShares;
@@ -48,6 +51,7 @@ public record GroupErasure(
      * @return whether it had such users
      */
     public boolean run(GroupName group) {
+        group.spellings().forEach(accounts.deletion().ended()::add);
         Groups groups = accounts.groups();
         Map<AccountId, LoginName> users = new HashMap<>(groups.accounts(group));
         users.keySet().removeIf(this::isErased);
@@ -57,6 +61,17 @@ public record GroupErasure(
         users.forEach(groups::keepOut);
         group.spellings().forEach(groups::erase);
         return !users.isEmpty();
+    }
+
+    /** Ends what an undeleted account gives to groups that were erased meanwhile. */
+    void catchUp(Deletion deletion) {
+        EndedNames ended = accounts.deletion().ended();
+        shares.endAt(
+                deletion.entry().account(),
+                it ->
+                        !it.isNegative()
+                                && it.identifier() instanceof AclIdentifier.Group(var group)
+                                && ended.hasEndedSince(group, deletion.time()));
     }
 
     /** Such an account leaves its groups only in the last step of its erasure. */

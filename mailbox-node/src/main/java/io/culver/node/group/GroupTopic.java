@@ -34,14 +34,17 @@ public record GroupTopic(
                             "Makes a group a distribution list."));
 
     public static GroupTopic of(MailboxService core, Access access) {
-        return new GroupTopic(
-                access,
-                core.accounts().caches().addresses(),
+        var erasure =
                 new GroupErasure(
                         core.accounts().accounts(),
                         core.accounts().store().directory(),
                         core.accounts().caches().addresses(),
-                        MailboxTopic.givenShares(core)),
+                        MailboxTopic.givenShares(core));
+        core.accounts().accounts().deletion().onReopening(erasure::catchUp);
+        return new GroupTopic(
+                access,
+                core.accounts().caches().addresses(),
+                erasure,
                 new ListIndex(
                         "group-index",
                         Release.V0_4,

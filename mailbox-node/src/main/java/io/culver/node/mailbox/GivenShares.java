@@ -60,11 +60,12 @@ public record GivenShares(
         if (copy.isHeld()) {
             return;
         }
+        Predicate<AclEntry> ofGrantee =
+                ends.and(it -> SharingRecords.user(it.identifier()).equals(grantee));
         WritePermit permit = WritePermit.current();
         for (SharingRecords.Owner owner : records.owners(List.of(grantee), Integer.MAX_VALUE)) {
             // The thread that removes an account could still commit after a demotion.
-            Supplier<Boolean> ending =
-                    () -> permit.get(() -> endAt(owner.account(), grantee, ends));
+            Supplier<Boolean> ending = () -> permit.get(() -> endAt(owner.account(), ofGrantee));
             if (Parallel.begin(threads, ending).get()) {
                 records.delete(grantee, owner.account());
             }
@@ -72,7 +73,7 @@ public record GivenShares(
     }
 
     /** Returns false if the account accepts no changes, which must not hold up an erasure. */
-    private boolean endAt(AccountId account, AccountId grantee, Predicate<AclEntry> ends) {
+    public boolean endAt(AccountId account, Predicate<AclEntry> ends) {
         try {
             if (owners.statuses().of(account) != Head.Status.OPEN) {
                 return false;
@@ -80,7 +81,7 @@ public record GivenShares(
             AccountOwner owner = owners.owner(account);
             List<Request> requests =
                     owner.currentOutline().mailboxes().stream()
-                            .flatMap(it -> ending(it, grantee, ends))
+                            .flatMap(it -> ending(it, ends))
                             .toList();
             if (!requests.isEmpty()) {
                 owner.executeAll(requests);
@@ -95,12 +96,10 @@ public record GivenShares(
         }
     }
 
-    private static Stream<Request> ending(
-            MailboxState mailbox, AccountId grantee, Predicate<AclEntry> ends) {
+    private static Stream<Request> ending(MailboxState mailbox, Predicate<AclEntry> ends) {
         var none = new RightsChange.Replace(Rights.NONE);
         return mailbox.acl().entries().stream()
                 .filter(ends)
-                .filter(it -> SharingRecords.user(it.identifier()).equals(grantee))
                 .map(it ->
                         new Request.SetAcl(mailbox.name(), it.identifier(), it.isNegative(), none));
     }

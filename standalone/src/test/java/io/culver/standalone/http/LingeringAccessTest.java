@@ -263,8 +263,8 @@ class LingeringAccessTest extends JmapFixture {
                 JmapUser.json("['info@kept.example']"),
                 as("account show", "account", ada.name()).path("aliases"));
         assertEquals(404, api.call(root, "account show", "account", "sales@left.example").status());
-        String former = api.administrator("former", false, false, "example.org");
-        assertEquals(404, api.call(former, "account undelete", "account", asleep).status());
+        as("account undelete", "account", asleep);
+        assertEquals(404, api.call(root, "account show", "account", "@left.example").status());
     }
 
     @Test
@@ -289,5 +289,29 @@ class LingeringAccessTest extends JmapFixture {
         var _ = addNamed("later@example.org");
 
         assertTrue(as("mailbox shares", "account", ada.name()).at(mark).asBoolean());
+    }
+
+    @Test
+    void anUndeletionBringsNoShareWithAGroupThatHasEnded() {
+        for (String it : List.of("$ended", "$lasting")) {
+            as(
+                    "mailbox share",
+                    "account",
+                    ada.name(),
+                    "mailbox",
+                    "INBOX",
+                    "with",
+                    it,
+                    "rights",
+                    "lr");
+        }
+        as("account delete", "account", ada.name());
+        as("group delete", "group", "ended");
+
+        as("account undelete", "account", ada.name());
+
+        assertEquals(
+                List.of("$lasting"),
+                as("mailbox shares", "account", ada.name()).findValuesAsText("group"));
     }
 }

@@ -1,0 +1,80 @@
+package io.culver.accounts.directory;
+
+import io.culver.accounts.store.AccountSections;
+import io.culver.accounts.store.Deletion;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.Registry;
+import io.culver.accounts.store.SharingRecords;
+import io.culver.model.AccountId;
+import io.culver.model.DomainName;
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
+import io.culver.model.Octets;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * When domains and groups were erased. A deleted account cannot be changed then, so it loses its
+ * aliases and shares for them when it is undeleted.
+ */
+public record EndedNames(Registry registry, Clock clock) {
+    /** A stored format. */
+    private static final int PARTS = 256;
+
+    public void add(DomainName domain) {
+        add(digest(domain));
+    }
+
+    public void add(GroupName group) {
+        add(SharingRecords.group(group));
+    }
+
+    public boolean hasEndedSince(GroupName group, Instant time) {
+        return hasEndedSince(SharingRecords.group(group), time);
+    }
+
+    /** The account without its aliases in other domains that were erased after its deletion. */
+    DirectoryEntry remainderOf(Deletion deletion) {
+        DirectoryEntry entry = deletion.entry();
+        Optional<DomainName> own = DomainName.of(entry.login());
+        Predicate<DomainName> isLost =
+                it -> !own.equals(Optional.of(it)) && hasEndedSince(digest(it), deletion.time());
+        Set<LoginName> aliases = new HashSet<>(entry.aliases());
+        aliases.removeIf(it -> DomainName.of(it).filter(isLost).isPresent());
+        return entry.with(entry.login(), aliases);
+    }
+
+    /** A writer that wins a race has about the same time. */
+    private void add(AccountId digest) {
+        Octets now = Octets.wrap(clock.instant().toString().getBytes(StandardCharsets.UTF_8));
+        if (!registry.add(new Registry.Row(section(digest), digest.toString(), now))) {
+            find(digest).ifPresent(it -> registry.replace(it, now));
+        }
+    }
+
+    private boolean hasEndedSince(AccountId digest, Instant time) {
+        return find(digest)
+                .map(it -> Instant.parse(new String(it.value().toArray(), StandardCharsets.UTF_8)))
+                .filter(it -> !it.isBefore(time))
+                .isPresent();
+    }
+
+    private Optional<Registry.Row> find(AccountId digest) {
+        return registry.find(section(digest), digest.toString());
+    }
+
+    private static AccountId digest(DomainName domain) {
+        return SharingRecords.derived("ended", domain.value());
+    }
+
+    private static String section(AccountId digest) {
+        return AccountSections.ENDED
+                .at(Math.floorMod(digest.value().getLeastSignificantBits(), PARTS))
+                .text();
+    }
+}
