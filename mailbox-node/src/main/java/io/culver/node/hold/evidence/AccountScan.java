@@ -12,6 +12,7 @@ import io.culver.node.hold.Custodian;
 import io.culver.node.hold.store.Hold;
 import io.culver.node.past.UndeliveredMail;
 import io.culver.node.trail.TrailRows;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,7 +158,8 @@ record AccountScan(
                         "first,last,count,failure,credential,address,mechanism,sending,tls,program"));
         try {
             sources.logins().list(custodian.id()).reversed().stream()
-                    .filter(it -> isApproved(it.first(), it.last()))
+                    // Repeated logins are written up to a day later.
+                    .filter(it -> isApproved(it.first(), it.last().plus(Duration.ofDays(1))))
                     .forEach(it -> lines.add(line(it)));
         } catch (MailException failure) {
             if (failure.error() != MailError.CORRUPTION) {
