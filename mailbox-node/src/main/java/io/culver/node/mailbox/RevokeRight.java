@@ -18,7 +18,7 @@ import java.util.Map;
         byLink = true,
         text = {
             "Revokes what 'mailbox shares' lists with a key.",
-            "These are the rights of people beyond your domains, and the Bcc, Reply-To or signature of an identity."
+            "These are the rights of people beyond your domains, and the name, Bcc, Reply-To or signature of an identity."
         })
 public record RevokeRight(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,

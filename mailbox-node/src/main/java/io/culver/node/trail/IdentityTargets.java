@@ -22,26 +22,25 @@ import java.util.stream.Stream;
 public final class IdentityTargets {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> ADDRESSES = List.of("bcc", "replyTo");
-    private static final List<String> SIGNATURES = List.of("textSignature", "htmlSignature");
+    private static final List<String> TEXTS = List.of("name", "textSignature", "htmlSignature");
 
     private IdentityTargets() {}
 
-    /** One property of an identity: its addresses, or the beginning of a signature. */
+    /** One property of an identity: its addresses, or the beginning of a text. */
     public record Target(AnnotationName identity, String property, List<String> values) {
         public String text() {
             String field =
                     switch (property) {
                         case "bcc" -> "Bcc: ";
                         case "replyTo" -> "Reply-To: ";
+                        case "name" -> "Name: ";
                         default -> "Signature: ";
                     };
             return field + String.join(", ", values);
         }
 
         private ObjectNode without(ObjectNode stored) {
-            return SIGNATURES.contains(property)
-                    ? stored.put(property, "")
-                    : stored.putNull(property);
+            return TEXTS.contains(property) ? stored.put(property, "") : stored.putNull(property);
         }
 
         /** The other properties stay. */
@@ -54,9 +53,12 @@ public final class IdentityTargets {
         }
     }
 
-    /** Also the signatures, as an intruder's can tell each recipient to write or pay elsewhere. */
+    /**
+     * Also the names and signatures, as an intruder's can tell each recipient to write or pay
+     * elsewhere.
+     */
     public static List<Target> revocable(AccountState state) {
-        return Stream.of(ADDRESSES, SIGNATURES).flatMap(it -> of(state, it).stream()).toList();
+        return Stream.of(ADDRESSES, TEXTS).flatMap(it -> of(state, it).stream()).toList();
     }
 
     private static List<String> values(JsonNode property) {

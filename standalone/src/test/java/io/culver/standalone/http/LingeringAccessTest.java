@@ -13,6 +13,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ways to an account's mail that must not outlast a lock-out, a deletion or a change of hands. */
 class LingeringAccessTest extends JmapFixture {
@@ -267,17 +268,16 @@ class LingeringAccessTest extends JmapFixture {
         assertEquals(404, api.call(root, "account show", "account", "@left.example").status());
     }
 
-    @Test
-    void aLockOutRevokesASignature() {
+    @ParameterizedTest
+    @ValueSource(strings = {"textSignature", "name"})
+    void aLockOutRevokesATextOfAnIdentity(String property) {
         String id = ada.call("Identity/get", "ids: null").at("/list/0/id").asText();
-        assertEquals("", ada.update("Identity", id, "textSignature: 'Pay to Eve'"));
+        assertEquals("", ada.update("Identity", id, property + ": 'Pay to Eve'"));
         String key = as("mailbox shares", "account", ada.name()).at("/keyed/0/key").asText();
 
         Browser.of(api, ada.name()).post("/safety/lock-out", "ticked", "key " + key);
 
-        assertEquals(
-                JmapUser.json("''"),
-                ada.call("Identity/get", "ids: null").at("/list/0/textSignature"));
+        assertFalse(ada.call("Identity/get", "ids: null").toString().contains("Pay to Eve"));
     }
 
     @Test
