@@ -22,10 +22,13 @@ final class AccountScenes {
         return List.of(
                 Scene.of("account add {account:'eve@a.example', password:$old}")
                         .then("account delete {account:'eve@a.example'}"),
+                // In these two, the directory decides; the row is an index.
                 Scene.of("account alias {account:$ada, alias:$king}")
-                        .then("account alias {account:$ada, alias:$king, remove:true}"),
+                        .then("account alias {account:$ada, alias:$king, remove:true}")
+                        .leaving("row journal-aliases"),
                 Scene.of("account alias {account:$ada, alias:$king, remove:true}")
-                        .after("account alias {account:$ada, alias:$king}"),
+                        .after("account alias {account:$ada, alias:$king}")
+                        .leaving("row journal-aliases"),
                 Scene.of("account delete {account:$ada}").then("account undelete {account:$ada}"),
                 Scene.of("account delete {account:$ada, now:true}"),
                 Scene.of("account undelete {account:$ada}")
