@@ -198,7 +198,13 @@ public final class AccountDeletion {
     /** The shares go before the log is closed, as only an open one lists them. */
     private void close(AccountId account) {
         listener.changed(account, AccessChange.DELETED);
-        mail.shares(account).users().forEach(it -> store.sharing().delete(it, account));
+        List<AccountId> guests = mail.shares(account).users();
+        directory
+                .findDeletion(account)
+                .filter(it -> !guests.isEmpty() || !it.entry().aliases().isEmpty())
+                .filter(this::isRestorable)
+                .ifPresent(ended()::noteTimeOf);
+        guests.forEach(it -> store.sharing().delete(it, account));
         watchers.forEach(it -> it.beforeClosing(account));
         mail.close(account);
         mail.deleteIndex(account);
@@ -330,6 +336,7 @@ public final class AccountDeletion {
     private void keep(DirectoryEntry entry) {
         mail.shares(entry.account()).recordIn(store.sharing(), entry.account(), entry.login());
         former().remove(entry.account());
+        ended().forgetTimeOf(entry.account());
         directory.forgetDeletion(entry.account());
     }
 

@@ -34,8 +34,22 @@ public record EndedNames(Registry registry, Clock clock) {
         add(SharingRecords.group(group));
     }
 
-    public boolean hasEndedSince(GroupName group, Instant time) {
-        return hasEndedSince(SharingRecords.group(group), time);
+    public boolean hasEndedSince(GroupName group, Deletion deletion) {
+        return hasEndedSince(SharingRecords.group(group), deletion);
+    }
+
+    /**
+     * A standby records a deletion with the later time at which it has learned of it. So it gets
+     * the true time in a row.
+     */
+    void noteTimeOf(Deletion deletion) {
+        AccountId account = deletion.entry().account();
+        put(deletedAt(account), account, deletion.time());
+    }
+
+    /** The account was undeleted. */
+    void forgetTimeOf(AccountId account) {
+        registry.find(deletedAt(account), account.toString()).ifPresent(registry::delete);
     }
 
     /** The account without its aliases in other domains that were erased after its deletion. */
@@ -43,29 +57,39 @@ public record EndedNames(Registry registry, Clock clock) {
         DirectoryEntry entry = deletion.entry();
         Optional<DomainName> own = DomainName.of(entry.login());
         Predicate<DomainName> isLost =
-                it -> !own.equals(Optional.of(it)) && hasEndedSince(digest(it), deletion.time());
+                it -> !own.equals(Optional.of(it)) && hasEndedSince(digest(it), deletion);
         Set<LoginName> aliases = new HashSet<>(entry.aliases());
         aliases.removeIf(it -> DomainName.of(it).filter(isLost).isPresent());
         return entry.with(entry.login(), aliases);
     }
 
-    /** A writer that wins a race has about the same time. */
     private void add(AccountId digest) {
-        Octets now = Octets.wrap(clock.instant().toString().getBytes(StandardCharsets.UTF_8));
-        if (!registry.add(new Registry.Row(section(digest), digest.toString(), now))) {
-            find(digest).ifPresent(it -> registry.replace(it, now));
-        }
+        put(section(digest), digest, clock.instant());
     }
 
-    private boolean hasEndedSince(AccountId digest, Instant time) {
-        return find(digest)
-                .map(it -> Instant.parse(new String(it.value().toArray(), StandardCharsets.UTF_8)))
-                .filter(it -> !it.isBefore(time))
+    private boolean hasEndedSince(AccountId digest, Deletion deletion) {
+        AccountId account = deletion.entry().account();
+        return find(section(digest), digest)
+                .filter(it ->
+                        !it.isBefore(find(deletedAt(account), account).orElse(deletion.time())))
                 .isPresent();
     }
 
-    private Optional<Registry.Row> find(AccountId digest) {
-        return registry.find(section(digest), digest.toString());
+    /** A writer that wins a race has about the same time. */
+    private void put(String section, AccountId id, Instant time) {
+        Octets text = Octets.wrap(time.toString().getBytes(StandardCharsets.UTF_8));
+        if (!registry.add(new Registry.Row(section, id.toString(), text))) {
+            registry.find(section, id.toString()).ifPresent(it -> registry.replace(it, text));
+        }
+    }
+
+    private Optional<Instant> find(String section, AccountId id) {
+        return registry.find(section, id.toString())
+                .map(it -> Instant.parse(new String(it.value().toArray(), StandardCharsets.UTF_8)));
+    }
+
+    private static String deletedAt(AccountId account) {
+        return AccountSections.DELETED_AT.of(account).text();
     }
 
     private static AccountId digest(DomainName domain) {

@@ -195,6 +195,14 @@ public final class AccountSections {
                     Bound.readByName("erased domains and groups / 256"),
                     Fate.ofInstallation(SHIPPED, SKIPPED, Erasure.leaves("a digest")));
 
+    public static final Section DELETED_AT =
+            new Section(
+                    "journal-deleted-XYZ",
+                    Section.ACCOUNT_ID,
+                    "when the primary deleted it, if it had aliases or shares",
+                    Bound.readByName("deleted accounts / 4,096"),
+                    Fate.ofAccount(SHIPPED, Fate.Pack.STAYS, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+
     public static final Section DELETED_AS =
             new Section(
                     "deleted-as ID",
@@ -236,7 +244,8 @@ public final class AccountSections {
                     LEFT,
                     LDAP_ENTRIES,
                     ALIASES_IN,
-                    ENDED);
+                    ENDED,
+                    DELETED_AT);
 
     private AccountSections() {}
 }

@@ -71,7 +71,7 @@ public record GroupErasure(
                 it ->
                         !it.isNegative()
                                 && it.identifier() instanceof AclIdentifier.Group(var group)
-                                && ended.hasEndedSince(group, deletion.time()));
+                                && ended.hasEndedSince(group, deletion));
     }
 
     /** Such an account leaves its groups only in the last step of its erasure. */
