@@ -26,6 +26,7 @@ import java.security.KeyStore;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
@@ -95,7 +96,9 @@ class IdentitiesTest {
 
     private void assertThatALaterEntryIsRefused(
             InMemoryDirectoryServer directory, CulverServer server) throws LDAPException {
-        Entry grace = directory.searchForEntry(BASE, SearchScope.SUB, "(uid=grace)");
+        Entry grace =
+                Objects.requireNonNull(
+                        directory.searchForEntry(BASE, SearchScope.SUB, "(uid=grace)"));
         directory.delete(grace.getDN());
         directory.add(grace);
         try (ImapClient client = connect(server)) {
