@@ -55,7 +55,10 @@ final class ResponsePipe extends InputStream {
                             });
             put(END);
         } catch (IOException | RuntimeException _) {
-            var _ = channel.close(); // so the client knows that the body is incomplete
+            // After HEAD, the server drops the body, and the connection serves the next request.
+            if (!isOver) {
+                var _ = channel.close(); // so the client knows that the body is incomplete
+            }
         } finally {
             body.end().run();
         }
