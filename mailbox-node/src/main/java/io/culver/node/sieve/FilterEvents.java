@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds how an entry changes what the running scripts forward or discard. */
+/** Finds how an entry changes what the running scripts forward, discard or reply. */
 public final class FilterEvents {
     private FilterEvents() {}
 
@@ -44,9 +44,12 @@ public final class FilterEvents {
         List<AccessEvent> added = onlyIn(after, before, Kind.FORWARD_ADDED, Kind.DISCARD_ADDED);
         events.addAll(added);
         // Another condition or variable can give a known action other mail, or another address.
-        if (added.isEmpty() && !(after.targets().isEmpty() && after.discards().isEmpty())) {
-            after.scriptsChangedSince(before)
-                    .forEach(it -> events.add(AccessEvent.of(Kind.FILTER_CHANGED, it)));
+        boolean mayRedirect =
+                added.isEmpty() && !(after.targets().isEmpty() && after.discards().isEmpty());
+        for (String script : after.scriptsChangedSince(before)) {
+            if (mayRedirect || before.replies(script) || after.replies(script)) {
+                events.add(AccessEvent.of(Kind.FILTER_CHANGED, script));
+            }
         }
         return events;
     }

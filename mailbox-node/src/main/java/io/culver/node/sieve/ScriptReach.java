@@ -25,6 +25,7 @@ final class ScriptReach {
     private final Map<String, String> running = new HashMap<>();
 
     private final Set<String> commands = new HashSet<>();
+    private final Set<String> replying = new HashSet<>();
     private final Set<String> targets = new LinkedHashSet<>();
     private final Map<String, Integer> discards = new TreeMap<>();
 
@@ -45,6 +46,11 @@ final class ScriptReach {
     /** The number of commands that discard or reject mail, for each script that has any. */
     Map<String, Integer> discards() {
         return discards;
+    }
+
+    /** Whether a script has a vacation reply. */
+    boolean replies(String script) {
+        return replying.contains(script);
     }
 
     boolean runs(String command) {
@@ -83,6 +89,8 @@ final class ScriptReach {
                 targets.add(lastString(call, isEncoded));
             } else if (call.name().matches("discard|e?reject")) {
                 discards.merge(script, 1, Integer::sum);
+            } else if (call.name().equals("vacation")) {
+                replying.add(script);
             } else if (call.name().equals("include") && !SieveText.has("global", call)) {
                 visit(lastString(call, isEncoded));
             } else if (call.tests().stream().noneMatch(it -> it.name().equals("false"))) {

@@ -39,6 +39,11 @@ public final class IdentityTargets {
             return field + String.join(", ", values);
         }
 
+        private Optional<JsonNode> wholeIn(AccountState state) {
+            return Optional.ofNullable(state.annotations().values().get(identity))
+                    .map(it -> read(it).path(property));
+        }
+
         private ObjectNode without(ObjectNode stored) {
             return TEXTS.contains(property) ? stored.put(property, "") : stored.putNull(property);
         }
@@ -98,12 +103,18 @@ public final class IdentityTargets {
     }
 
     public static List<AccessEvent> eventsIn(LogReceiver.Decided step) {
-        return Stream.concat(
-                        onlyIn(step.before(), step.after())
-                                .map(it -> AccessEvent.of(Kind.FORWARD_REMOVED, it)),
-                        onlyIn(step.after(), step.before())
-                                .map(it -> AccessEvent.of(Kind.FORWARD_ADDED, it)))
-                .toList();
+        List<AccessEvent> events = new ArrayList<>();
+        onlyIn(step.before(), step.after())
+                .forEach(it -> events.add(AccessEvent.of(Kind.FORWARD_REMOVED, it)));
+        onlyIn(step.after(), step.before())
+                .forEach(it -> events.add(AccessEvent.of(Kind.FORWARD_ADDED, it)));
+        for (Target it : of(step.after(), TEXTS)) {
+            if (!it.wholeIn(step.before()).equals(it.wholeIn(step.after()))) {
+                // With a kind of its own, version 0.5 could not read the day's lines.
+                events.add(AccessEvent.of(Kind.FILTER_CHANGED, it.text()));
+            }
+        }
+        return events;
     }
 
     public static boolean areAddedIn(LogReceiver.Decided step) {

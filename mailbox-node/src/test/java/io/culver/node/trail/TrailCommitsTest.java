@@ -152,6 +152,8 @@ class TrailCommitsTest {
                     discard;          | keep;                                             | discard_removed main
                     redirect "a@b";   | redirect "c@b";                                   | forward_removed a@b, forward_added c@b
                     redirect "${to}"; | set "to" "a@b"; redirect "${to}";                 | filter_changed main
+                    keep;             | vacation "Write to Eve";                          | filter_changed main
+                    vacation "Away";  | keep;                                             | filter_changed main
                     """)
     void findsWhatAScriptBeginsAndCeasesToDo(String before, String after, String expected) {
         put("x", "redirect \"x@b\";");
