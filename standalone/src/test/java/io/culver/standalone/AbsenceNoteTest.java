@@ -49,7 +49,15 @@ class AbsenceNoteTest extends FilteredMailRig {
                                         Optional.empty()));
         assertEquals(
                 new Absence(
-                        true, LINE, NOTE, Optional.empty(), Optional.empty(), true, false, true),
+                        true,
+                        LINE,
+                        NOTE,
+                        Optional.empty(),
+                        Optional.empty(),
+                        true,
+                        false,
+                        true,
+                        Optional.empty()),
                 stored);
 
         assertEquals(Set.of("zoe@example.com"), answeredUpTo("zoe@example.com"));

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param running whether the active script includes it; not if the user has activated another one
  * @param edited whether its script was changed with another program; then it cannot be shown
  * @param relay whether the node knows of a relay, without which no reply is sent
+ * @param html a second text, which a JMAP program has set
  */
 public record Absence(
         boolean on,
@@ -23,7 +24,8 @@ public record Absence(
         Optional<Instant> until,
         boolean running,
         boolean edited,
-        boolean relay) {
+        boolean relay,
+        Optional<String> html) {
     static Absence of(UserScripts scripts, Call<SieveTopic> on) {
         var filters = new SimpleFilters(scripts);
         Optional<AbsenceNote> stored = filters.absence();
@@ -36,7 +38,8 @@ public record Absence(
                 note.until(),
                 filters.runs(SimpleFilters.ABSENCE),
                 stored.isEmpty(),
-                on.topic().relay().isSet());
+                on.topic().relay().isSet(),
+                Optional.of(note.html()).filter(it -> !it.isEmpty()));
     }
 
     void printState(Output out) {

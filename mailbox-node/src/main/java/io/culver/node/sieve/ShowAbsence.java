@@ -37,5 +37,6 @@ public record ShowAbsence(
             out.line("subject: %s", absence.subject());
         }
         absence.text().lines().forEach(line -> out.line("%s", line));
+        absence.html().stream().flatMap(String::lines).forEach(line -> out.line("html: %s", line));
     }
 }

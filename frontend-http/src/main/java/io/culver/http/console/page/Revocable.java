@@ -144,7 +144,8 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
                         Optional.empty());
         return Optional.of(visit.run(new ShowAbsence(visit.account())))
                 .filter(Absence::on)
-                .map(it -> visit.words().say("lock-out.absence", it.text().replaceAll("\\s+", " ")))
+                .map(it -> it.text() + it.html().map(html -> " / HTML: " + html).orElse(""))
+                .map(it -> visit.words().say("lock-out.absence", it.replaceAll("\\s+", " ")))
                 .map(text -> new Revocable("absence", text, off, visit.may(SetAbsence.class)));
     }
 
