@@ -500,6 +500,9 @@ culver:
     # Whether a session ends within five minutes after its token has expired. Mail programs then log in again
     # with a new one.
     end-sessions: false
+    # Whether an account is linked to its user's id at the provider, so that a later user with the same name is
+    # refused. Turn it off if several users log in with one name, or if a user's id differs from client to client.
+    link-accounts: true
     # Which tokens Culver asks the provider to check. `never` asks about none. `opaque` asks about tokens that
     # only the provider can read. `always` asks about all, so that a revoked token is rejected at once.
     introspection: never

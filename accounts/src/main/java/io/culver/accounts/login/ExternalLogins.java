@@ -101,6 +101,11 @@ public final class ExternalLogins {
             throw refusal(
                     "The account belongs to an earlier LDAP entry with this name; see 'account relink'");
         }
+        if (user.subject()
+                .filter(it -> !leavers.subjects().admits(entry.account(), user.login(), it))
+                .isPresent()) {
+            throw SignOnRefusal.EARLIER_USER.because("see 'account relink'");
+        }
         user.groups().ifPresent(it -> accounts.groups().replace(entry, it));
         return entry;
     }

@@ -16,6 +16,7 @@ import java.util.Set;
  *     groups. {@link GroupName#UNKNOWN} stands for those that it has left out
  * @param authenticated when the user last proved who they are, if an ID token has that time
  * @param entry the id of their LDAP entry, which no later entry gets
+ * @param subject the same at an OpenID provider
  */
 public record ExternalUser(
         LoginName login,
@@ -23,7 +24,8 @@ public record ExternalUser(
         Optional<Instant> expires,
         Optional<Set<GroupName>> groups,
         Optional<Instant> authenticated,
-        Optional<String> entry) {
+        Optional<String> entry,
+        Optional<LinkedSubjects.Subject> subject) {
     public ExternalUser {
         groups = groups.map(Set::copyOf);
     }
@@ -33,7 +35,14 @@ public record ExternalUser(
             boolean getsAccount,
             Optional<Instant> expires,
             Optional<Set<GroupName>> groups) {
-        this(login, getsAccount, expires, groups, Optional.empty(), Optional.empty());
+        this(
+                login,
+                getsAccount,
+                expires,
+                groups,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** A user whose session need not end, and whose groups are Culver's. */
@@ -42,6 +51,14 @@ public record ExternalUser(
     }
 
     public ExternalUser authenticatedAt(Optional<Instant> time) {
-        return new ExternalUser(login, getsAccount, expires, groups, time, entry);
+        return new ExternalUser(login, getsAccount, expires, groups, time, entry, subject);
+    }
+
+    public ExternalUser withEntry(Optional<String> id) {
+        return new ExternalUser(login, getsAccount, expires, groups, authenticated, id, subject);
+    }
+
+    public ExternalUser withSubject(Optional<LinkedSubjects.Subject> id) {
+        return new ExternalUser(login, getsAccount, expires, groups, authenticated, entry, id);
     }
 }

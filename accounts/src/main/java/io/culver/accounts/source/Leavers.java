@@ -124,9 +124,14 @@ public final class Leavers {
         return ids;
     }
 
-    /** Gives an account to the entries that have its names at its next login. */
+    public LinkedSubjects subjects() {
+        return new LinkedSubjects(registry);
+    }
+
+    /** Gives an account to the people who have its names at its next login. */
     public void relink(AccountId account) {
         links.unlink(account);
+        subjects().unlink(account);
         answers.invalidate(account);
     }
 

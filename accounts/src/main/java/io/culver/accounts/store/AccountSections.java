@@ -170,6 +170,15 @@ public final class AccountSections {
                     Fate.ofAccount(
                             SHIPPED, Fate.Pack.CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
+    public static final Section OIDC_SUBJECTS =
+            new Section(
+                    "journal-oidc-XYZ",
+                    Section.ACCOUNT_ID,
+                    "for each name, `DIGEST=DIGEST`: of issuer and name, and of the user's id there",
+                    Bound.readByName("such accounts / 4,096"),
+                    Fate.ofAccount(
+                            SHIPPED, Fate.Pack.CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+
     public static final Section FORMER =
             new Section(
                     "journal-former-XYZ",
@@ -243,6 +252,7 @@ public final class AccountSections {
                     FORMER,
                     LEFT,
                     LDAP_ENTRIES,
+                    OIDC_SUBJECTS,
                     ALIASES_IN,
                     ENDED,
                     DELETED_AT);

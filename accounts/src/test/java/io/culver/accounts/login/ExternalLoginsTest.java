@@ -142,13 +142,9 @@ class ExternalLoginsTest {
         IdentitySources.Passwords ldap =
                 (name, password) ->
                         Optional.of(
-                                new ExternalUser(
-                                        name,
-                                        true,
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        Optional.of(password.equals(OWN) ? "01" : "02")));
+                                new ExternalUser(name, true)
+                                        .withEntry(
+                                                Optional.of(password.equals(OWN) ? "01" : "02")));
         try (var linked = new DirectoryRig(new IdentitySources(Map.of(), ldap, Optional.empty()))) {
             Identity first = linked.logIn(Credential.password(ADA, OWN));
 

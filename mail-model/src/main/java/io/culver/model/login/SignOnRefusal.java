@@ -26,6 +26,7 @@ public enum SignOnRefusal {
     INVALID_NAME("The claim"),
     UNVERIFIED("The provider has not verified the address in the token"),
     NO_ACCOUNT("The user has no account"),
+    EARLIER_USER("The account belongs to an earlier user of the provider"),
     NOT_ADDED("The user's account cannot be added"),
     DISABLED("Account disabled");
 

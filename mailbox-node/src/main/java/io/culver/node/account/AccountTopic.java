@@ -28,6 +28,7 @@ import io.culver.node.api.Topic;
 import io.culver.node.event.feed.LostEvents;
 import io.culver.node.expiry.MailExpiry;
 import io.culver.node.listing.People;
+import io.culver.node.trail.AccessTrail;
 import io.culver.node.transfer.StoredSources;
 import io.culver.node.transfer.TransferTopic;
 import io.culver.node.walk.AllAccounts;
@@ -66,7 +67,8 @@ public record AccountTopic(
         RetentionRange retentions,
         Supplier<StoreLayout> layout,
         Intents intents,
-        Leavers leavers)
+        Leavers leavers,
+        AccessTrail trail)
         implements Topic {
     public static final Commands<AccountTopic> COMMANDS =
             new Commands<>(
@@ -129,7 +131,8 @@ public record AccountTopic(
                 retentions,
                 core.mail().store().layout(),
                 core.accounts().accounts().intents(),
-                core.accounts().recipients().leavers());
+                core.accounts().recipients().leavers(),
+                access.trail());
     }
 
     @Override

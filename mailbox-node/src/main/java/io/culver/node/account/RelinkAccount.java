@@ -1,5 +1,6 @@
 package io.culver.node.account;
 
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -8,14 +9,16 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
+import io.culver.node.trail.AccessEvent;
+import io.culver.node.trail.AccessTrail;
 
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "account relink",
         right = Right.ACCOUNTS,
         text = {
-            "Gives accounts to the LDAP entries that have their names now.",
-            "Use it after a person's entry was deleted and made again. For another person, delete the account instead."
+            "Gives accounts to those who have their names now, in LDAP or at the OpenID provider.",
+            "Use it after a person was deleted there and added again. For another person, delete the account instead."
         })
 public record RelinkAccount(
         @Argument(label = "NAME", text = "Login names.", repeats = true) LoginName account)
@@ -27,7 +30,12 @@ public record RelinkAccount(
 
     @Override
     public Done run(Call<AccountTopic> on) {
-        on.topic().leavers().relink(on.accounts().find(account));
+        AccountId id = on.accounts().find(account);
+        on.topic().leavers().relink(id);
+        // Another password opens the account now.
+        on.topic()
+                .trail()
+                .record(id, AccessEvent.of(AccessTrail.Kind.PASSWORD_CHANGED, "account relink"));
         return new Done();
     }
 

@@ -66,7 +66,8 @@ final class SignOn {
                         OpenIdConfig.Introspection.NEVER,
                         new OpenIdConfig.Client(CLIENT, secret),
                         true,
-                        false);
+                        false,
+                        true);
         var clock = new ManualClock();
         CodeFlow flow =
                 new OpenIdProvider(config, clock)

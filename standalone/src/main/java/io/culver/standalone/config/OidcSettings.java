@@ -16,6 +16,7 @@ public record OidcSettings(
         @Property(name = "culver.oidc.groups-claim") String groupsClaim,
         @Property(name = "culver.oidc.add-accounts") boolean addAccounts,
         @Property(name = "culver.oidc.end-sessions") boolean endSessions,
+        @Property(name = "culver.oidc.link-accounts") boolean linkAccounts,
         @Property(name = "culver.oidc.introspection") String introspection,
         @Property(name = "culver.oidc.client-id") String clientId,
         @Property(name = "culver.oidc.client-secret-file") String clientSecretFile) {}

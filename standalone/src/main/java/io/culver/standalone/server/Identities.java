@@ -138,7 +138,8 @@ final class Identities {
                                             "culver.oidc.client-secret-file",
                                             oidc.clientSecretFile())),
                             oidc.addAccounts(),
-                            oidc.endSessions()),
+                            oidc.endSessions(),
+                            oidc.linkAccounts()),
                     clock);
         } catch (IllegalArgumentException wrong) {
             throw new ConfigurationException(

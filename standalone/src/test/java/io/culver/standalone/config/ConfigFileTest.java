@@ -78,7 +78,7 @@ class ConfigFileTest {
               expiry: {trash: 30d, junk: 14d}
               quota: {storage: 10G, messages: 5000, mailboxes: 100}
               search: {address: b, port: 4, name: n, target: "t:4", attachments: off, indexing: lazy, open-indexes: 50, copies: never, copy-messages: 9, copy-delay: 3s, copy-mebibytes-per-second: 10, renewal-mebibytes-per-second: 11}
-              oidc: {issuer: i, authority: a, audience: b, scope: c, acr: d, amr: e, user-claim: f, groups-claim: i, add-accounts: true, end-sessions: true, introspection: always, client-id: g, client-secret-file: h}
+              oidc: {issuer: i, authority: a, audience: b, scope: c, acr: d, amr: e, user-claim: f, groups-claim: i, add-accounts: true, end-sessions: true, link-accounts: false, introspection: always, client-id: g, client-secret-file: h}
               ldap: {servers: s, start-tls: false, authority: a, bind-dn: b, password-file: c, base: d, filter: e, name-attribute: f, groups-attribute: g, add-accounts: true, has-all-users: false, id-attributes: h}
               services: {certificate: c, key: k, authority: a, accept-plaintext: true, insecure-plaintext: true}
               administration: {port: 5}
@@ -186,7 +186,8 @@ class ConfigFileTest {
                     settings.search());
             assertEquals(
                     new OidcSettings(
-                            "", "", "", "", "", "", "email", "", false, false, "never", "", ""),
+                            "", "", "", "", "", "", "email", "", false, false, true, "never", "",
+                            ""),
                     settings.oidc());
             assertDefaultsOfLdap(settings);
             assertEquals(new ServicesSettings("", "", "", false, false), settings.services());
@@ -363,7 +364,8 @@ class ConfigFileTest {
                     settings.search());
             assertEquals(
                     new OidcSettings(
-                            "i", "a", "b", "c", "d", "e", "f", "i", true, true, "always", "g", "h"),
+                            "i", "a", "b", "c", "d", "e", "f", "i", true, true, false, "always",
+                            "g", "h"),
                     settings.oidc());
             assertEquals(
                     new LdapSettings(

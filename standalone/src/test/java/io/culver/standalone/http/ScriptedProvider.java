@@ -34,6 +34,8 @@ final class ScriptedProvider implements AutoCloseable {
     /** The responses that replace the usual ones, by path. */
     volatile Map<String, Reply> replies = Map.of();
 
+    volatile String subjectType = "public";
+
     private final ECKey key = new ECKeyGenerator(Curve.P_256).generate();
     private final HttpServer server =
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -109,14 +111,24 @@ final class ScriptedProvider implements AutoCloseable {
 
     private Map<String, ?> metadata() {
         return Map.of(
-                "issuer", issuer(),
-                "jwks_uri", issuer() + "/keys",
-                "authorization_endpoint", issuer() + "/authorize",
-                "token_endpoint", issuer() + "/token",
-                "userinfo_endpoint", issuer() + "/userinfo",
-                "introspection_endpoint", issuer() + "/introspect",
-                "token_endpoint_auth_methods_supported", List.of("client_secret_post"),
-                "introspection_endpoint_auth_methods_supported", List.of("client_secret_post"));
+                "issuer",
+                issuer(),
+                "subject_types_supported",
+                List.of(subjectType),
+                "jwks_uri",
+                issuer() + "/keys",
+                "authorization_endpoint",
+                issuer() + "/authorize",
+                "token_endpoint",
+                issuer() + "/token",
+                "userinfo_endpoint",
+                issuer() + "/userinfo",
+                "introspection_endpoint",
+                issuer() + "/introspect",
+                "token_endpoint_auth_methods_supported",
+                List.of("client_secret_post"),
+                "introspection_endpoint_auth_methods_supported",
+                List.of("client_secret_post"));
     }
 
     private static String field(String form, String name) {

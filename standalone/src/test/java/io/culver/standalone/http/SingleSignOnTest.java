@@ -159,6 +159,50 @@ class SingleSignOnTest {
         logInByToken();
     }
 
+    private void become(String name, Map<String, String> ids) {
+        Map<String, Object> claims = new HashMap<>(verified(name, "groups", List.of()));
+        claims.putAll(ids);
+        provider.claims = claims;
+    }
+
+    @Test
+    void aLaterUserWithTheNameIsRefusedUntilTheAccountIsRelinked() {
+        String name = add("smith@example.org", "*");
+        become(name, Map.of("sub", "first"));
+        logInByToken();
+
+        become(name, Map.of("sub", "second"));
+        assertSays(signOn(), "had that name earlier");
+        assertLogged("account relink");
+
+        api.call(root, "account relink", "account", name).ok();
+        assertEquals(200, signOn().status());
+        assertSays(api.call(root, "account access-history", "account", name), "password_changed");
+        become(name, Map.of("sub", "first"));
+        assertSays(signOn(), "had that name earlier");
+    }
+
+    @Test
+    void entraIdHasAnotherSubjectForEachClient() {
+        String name = add("jones@example.org", "*");
+        provider.subjectType = "pairwise";
+        try {
+            become(name, Map.of("sub", "for the console"));
+            assertEquals(200, signOn().status());
+            become(name, Map.of("sub", "for IMAP", "oid", "first"));
+            logInByToken();
+
+            become(name, Map.of("sub", "another", "oid", "second"));
+            assertSays(signOn(), "had that name earlier");
+            become(name, Map.of("sub", "another"));
+            assertSays(signOn(), "had that name earlier");
+        } finally {
+            provider.subjectType = "public";
+            reset();
+            var _ = signOn(); // reads the metadata again
+        }
+    }
+
     @Test
     void groupsThatWereLeftOutTakeNoFolderAndOpenNone() {
         String owner = add("owner@example.org", ServedApi.HASH);

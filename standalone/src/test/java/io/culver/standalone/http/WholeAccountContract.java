@@ -61,6 +61,7 @@ abstract class WholeAccountContract {
                     "journal-former-XYZ", // only of deleted accounts
                     "journal-left-XYZ",
                     "journal-ldap-XYZ",
+                    "journal-oidc-XYZ",
                     "journal-deleted-XYZ",
                     "hold-XYZ",
                     "lingering-hold-XYZ",

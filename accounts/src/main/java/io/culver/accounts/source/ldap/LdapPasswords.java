@@ -162,12 +162,8 @@ public final class LdapPasswords
 
     private ExternalUser user(SearchResultEntry entry) {
         return new ExternalUser(
-                login(entry),
-                config.addsAccounts(),
-                Optional.empty(),
-                groups(entry),
-                Optional.empty(),
-                id(entry));
+                        login(entry), config.addsAccounts(), Optional.empty(), groups(entry))
+                .withEntry(id(entry));
     }
 
     /** In hexadecimal, as that of Active Directory is binary. */

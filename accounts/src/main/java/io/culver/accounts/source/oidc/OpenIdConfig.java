@@ -21,6 +21,7 @@ import javax.net.ssl.SSLContext;
  * @param client the name and secret of this service at the provider, for introspection
  * @param addsAccounts whether users without an account get one
  * @param endsSessions whether a session ends when its token expires
+ * @param linksAccounts whether an account refuses a later user with the same name
  */
 public record OpenIdConfig(
         URI issuer,
@@ -34,7 +35,8 @@ public record OpenIdConfig(
         Introspection introspection,
         Client client,
         boolean addsAccounts,
-        boolean endsSessions) {
+        boolean endsSessions,
+        boolean linksAccounts) {
     public OpenIdConfig {
         audiences = Set.copyOf(audiences);
         scopes = Set.copyOf(scopes);

@@ -105,6 +105,12 @@ final class ProviderMetadata implements JWKSource<SecurityContext> {
         }
     }
 
+    /** Whether a user has another {@code sub} for each client. OpenID Connect Core 1.0 §8 */
+    boolean hasOnlyPairwiseSubjects() {
+        return last.metadata().get("subject_types_supported") instanceof List<?> types
+                && !types.contains("public");
+    }
+
     /** An endpoint that providers need not have. The metadata must have been read. */
     Optional<URI> optionalEndpoint(String name) {
         return last.metadata().get(name) instanceof String address

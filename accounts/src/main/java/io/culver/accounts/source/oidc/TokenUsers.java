@@ -2,6 +2,7 @@ package io.culver.accounts.source.oidc;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.culver.accounts.source.ExternalUser;
+import io.culver.accounts.source.LinkedSubjects;
 import io.culver.accounts.source.Outage;
 import io.culver.model.login.SignOnRefusal;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds the user of a valid token. Claims that the token lacks are requested from the provider's
@@ -68,7 +70,38 @@ record TokenUsers(
             }
         }
         return new ExternalUser(
-                rules.user(all), config.addsAccounts(), expires, groups.in(all, hasFailed));
+                        rules.user(all), config.addsAccounts(), expires, groups.in(all, hasFailed))
+                .withSubject(subject(known.getFirst()));
+    }
+
+    /**
+     * The id that is the same in the tokens of all clients. Entra ID has it in {@code oid}, and
+     * Okta's access tokens in {@code uid}.
+     */
+    private Optional<LinkedSubjects.Subject> subject(Map<String, Object> token) {
+        if (!config.linksAccounts()) {
+            return Optional.empty();
+        }
+        String issuer = config.issuer().toString();
+        if (metadata.hasOnlyPairwiseSubjects()) {
+            // Without oid, a user is known only to each client.
+            List<String> client =
+                    Stream.of("aud", "azp", "appid", "client_id")
+                            .map(it -> String.valueOf(token.get(it)))
+                            .toList();
+            return subject(issuer, token, "oid").or(() -> subject(issuer + client, token, "sub"));
+        }
+        boolean isOfOkta =
+                token.containsKey("uid")
+                        && (token.containsKey("cid")
+                                || String.valueOf(token.get("sub")).contains("@"));
+        return subject(issuer, token, isOfOkta ? "uid" : "sub");
+    }
+
+    private static Optional<LinkedSubjects.Subject> subject(
+            String issuer, Map<String, Object> token, String claim) {
+        return Optional.ofNullable(token.get(claim))
+                .map(it -> new LinkedSubjects.Subject(issuer, it.toString()));
     }
 
     private Optional<Map<String, Object>> requestIfAllowed(JWTClaimsSet claims, String token)

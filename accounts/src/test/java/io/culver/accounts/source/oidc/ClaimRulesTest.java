@@ -39,7 +39,8 @@ class ClaimRulesTest {
                         Introspection.NEVER,
                         new Client("", Secret.of("")),
                         false,
-                        false);
+                        false,
+                        true);
         return new ClaimRules(config, new ManualClock());
     }
 

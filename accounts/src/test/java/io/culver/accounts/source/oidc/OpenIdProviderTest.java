@@ -64,7 +64,8 @@ class OpenIdProviderTest {
                             introspection,
                             new Client("culver", Secret.of("s: %")),
                             false,
-                            endsSessions),
+                            endsSessions,
+                            false),
                     clock);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
