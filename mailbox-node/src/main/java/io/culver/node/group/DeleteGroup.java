@@ -11,7 +11,7 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 
-/** Can be repeated. Fails with {@code CANNOT} while the group has users. */
+/** Can be repeated. Fails with {@code CANNOT} while the group has users, or keeps a share. */
 @Description(
         name = "group delete",
         right = Right.ACCOUNTS,
@@ -38,6 +38,12 @@ public record DeleteGroup(
                     "the group has users: first take them out with 'group remove'");
         }
         var _ = on.topic().erasure().run(group);
+        if (on.topic().erasure().isAbandoned(group)) {
+            on.accounts().groups().register(group);
+            throw new MailException(
+                    MailError.CANNOT,
+                    "an account that is damaged or being moved still shares mail with the group: repeat this once it works again, or is deleted");
+        }
         return new Done();
     }
 
