@@ -18,6 +18,9 @@
     <div class="card">
         <ul class="list-group list-group-flush">
             @for(var it : page.groups())<li class="list-group-item"><a href="${Link.to("/groups", "group", it)}">${t.name(it)}</a></li>@endfor
+            @for(var it : page.abandoned())
+                <li class="list-group-item"><a href="${Link.to("/groups", "group", it)}">${t.name(it)}</a>: ${t.say("groups.empty")}</li>
+            @endfor
             @for(var it : page.users())
                 @template.part.removable(v, t.name(it), Link.to("/groups/remove", "group", group, "removed", it), it.value(), v.administers(RemoveFromGroup.class))
             @endfor
@@ -25,7 +28,7 @@
                 @template.part.removable(v, t.say("groups.abandoned"), Link.to("/groups/delete", "group", group), null, v.administers(DeleteGroup.class), "groups.delete")
             @endif
         </ul>
-        @if(page.groups().isEmpty() && page.users().isEmpty())@template.part.empty(v, "sharing.none")@endif
+        @if(page.groups().isEmpty() && page.abandoned().isEmpty() && page.users().isEmpty())@template.part.empty(v, "sharing.none")@endif
         @template.part.more(v, page.next(), Link.to("/groups", "group", group))
     </div>
     @if(v.administers(AddToGroup.class))

@@ -15,6 +15,7 @@ import io.culver.node.api.Paged;
 import io.culver.node.api.Right;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,8 +36,16 @@ public record ListGroups(
         @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
         implements Operation<GroupTopic, ListGroups.Page>, Paged {
 
-    /** Either groups or users, in the order of their names. */
-    public record Page(List<GroupName> groups, List<LoginName> users, Optional<String> next) {}
+    /**
+     * Either groups or users, in the order of their names.
+     *
+     * @param abandoned groups without users, whose next users get their shares or addresses
+     */
+    public record Page(
+            List<GroupName> groups,
+            List<LoginName> users,
+            Optional<String> next,
+            List<GroupName> abandoned) {}
 
     @Override
     public Audit audit() {
@@ -59,15 +68,30 @@ public record ListGroups(
                             .map(Map.Entry::getValue)
                             .limit(pageSize())
                             .toList();
-            return new Page(List.of(), users, next(users));
+            return new Page(List.of(), users, next(users), List.of());
         }
-        List<GroupName> page =
+        return pageOfGroups(on);
+    }
+
+    private Page pageOfGroups(Call<GroupTopic> on) {
+        List<GroupName> listed = new ArrayList<>();
+        List<GroupName> abandoned = new ArrayList<>();
+        Iterator<GroupName> all =
                 candidates(on)
-                        .filter(it -> access.has(on.caller(), it.identifier()))
-                        .filter(groups::isListed)
-                        .limit(pageSize())
-                        .toList();
-        return new Page(page, List.of(), next(page.stream().map(GroupName::identifier).toList()));
+                        .filter(it -> on.topic().access().has(on.caller(), it.identifier()))
+                        .iterator();
+        while (all.hasNext()) {
+            GroupName it = all.next();
+            if (on.accounts().groups().isListed(it)) {
+                listed.add(it);
+            } else if (on.topic().erasure().isAbandoned(it)) {
+                abandoned.add(it);
+            }
+            if (Math.max(listed.size(), abandoned.size()) == pageSize()) {
+                return new Page(listed, List.of(), Optional.of(it.identifier().value()), abandoned);
+            }
+        }
+        return new Page(listed, List.of(), Optional.empty(), abandoned);
     }
 
     private Stream<GroupName> candidates(Call<GroupTopic> on) {
@@ -97,5 +121,8 @@ public record ListGroups(
     public void print(Page page, Output out) {
         page.groups().forEach(it -> out.line("%s", it));
         page.users().forEach(it -> out.line("%s", it));
+        for (GroupName it : page.abandoned()) {
+            out.note(it + " has no users, but keeps shares or addresses until 'group delete'");
+        }
     }
 }

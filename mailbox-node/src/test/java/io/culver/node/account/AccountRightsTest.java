@@ -205,8 +205,10 @@ class AccountRightsTest {
 
         assertEquals(List.of(groups.get(0), groups.get(3)), first.groups());
         assertEquals(
-                new ListGroups.Page(List.of(groups.get(4)), List.of(), Optional.empty()), second);
-        assertEquals(new ListGroups.Page(List.of(), List.of(ada), Optional.empty()), users);
+                new ListGroups.Page(List.of(groups.get(4)), List.of(), Optional.empty(), List.of()),
+                second);
+        assertEquals(
+                new ListGroups.Page(List.of(), List.of(ada), Optional.empty(), List.of()), users);
     }
 
     @Test

@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** Groups with their users and addresses. A group is listed while it has users. */
+/**
+ * Groups with their users and addresses. A group is listed while it has users, shares or addresses.
+ */
 final class GroupsPage {
     static final List<Route> ROUTES =
             List.of(
