@@ -18,6 +18,7 @@ public record UpkeepTopic(
         AccountJob verification,
         AccountJob indexVerification,
         AccountJob rebuilding,
+        AccountJob restoredFolders,
         AccountOwners owners,
         SearchUpkeep indexes,
         ListingTopic listing)
@@ -25,6 +26,7 @@ public record UpkeepTopic(
     public static final Commands<UpkeepTopic> COMMANDS =
             new Commands<>(
                     List.of(
+                            ListRestoredFolders.class,
                             RebuildIndexes.class,
                             ShowIndexes.class,
                             VerifyAccounts.class,
@@ -49,6 +51,7 @@ public record UpkeepTopic(
                 all.jobs().offer(VerifyAccounts.job(core.mail().verification(), halfDone)),
                 all.jobs().offer(VerifyIndexes.job(indexes)),
                 all.jobs().offer(RebuildIndexes.job(indexes)),
+                all.jobs().offer(ListRestoredFolders.job(core.mail().owners())),
                 core.mail().owners(),
                 indexes,
                 listing);

@@ -32,12 +32,14 @@ class CutOperationsTest {
                     "changes a search node, and not the store",
                     "search verify",
                     "likewise",
+                    "account restored-folders",
+                    "changes no row",
                     "receiver test",
                     "only calls the receiver",
                     "mailbox revoke",
                     "runs 'mailbox share' or 'mailbox sender', or makes one change of a log",
                     "account relink",
-                    "deletes one row, which only a login through LDAP writes",
+                    "deletes independent rows, which only logins by LDAP or OpenID write",
                     "cluster tune",
                     "changes options of tables, and no row");
 

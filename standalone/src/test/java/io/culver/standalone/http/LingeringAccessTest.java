@@ -208,7 +208,9 @@ class LingeringAccessTest extends JmapFixture {
                         .path("abandoned")
                         .asBoolean());
 
+        assertTrue(as("group list").path("abandoned").toString().contains("board"));
         as("group delete", "group", "board");
+        assertFalse(as("group list").toString().contains("board"));
 
         assertFalse(
                 as("group add", "group", "board", "user", next.name())
@@ -278,6 +280,7 @@ class LingeringAccessTest extends JmapFixture {
         Browser.of(api, ada.name()).post("/safety/lock-out", "ticked", "key " + key);
 
         assertFalse(ada.call("Identity/get", "ids: null").toString().contains("Pay to Eve"));
+        Browser.assertSays(Browser.of(api, ada.name()).get("/safety"), "signature changed");
     }
 
     @Test
@@ -313,5 +316,36 @@ class LingeringAccessTest extends JmapFixture {
         assertEquals(
                 List.of("$lasting"),
                 as("mailbox shares", "account", ada.name()).findValuesAsText("group"));
+    }
+
+    @Test
+    void onlyRestoredFoldersThatShareTheirEmailsAreListed() {
+        var _ = ada.append("INBOX", "Subject: tax\n\n");
+        as("account restore", "account", ada.name(), "at", Instant.now().toString(), "into", "New");
+        // Version 0.4 restored as COPY does.
+        ada.imap(
+                "CREATE Old/May/INBOX",
+                "CREATE Labels/Tax",
+                "SELECT INBOX",
+                "COPY 1 Old/May/INBOX",
+                "COPY 1 Labels/Tax");
+
+        assertEquals(
+                List.of("Old/May shares 1 of its 1 emails with other folders"),
+                as("account restored-folders", "account", ada.name()).findValuesAsText("text"));
+    }
+
+    @Test
+    void aLockOutShowsBothTextsOfAVacationReply() {
+        assertEquals(
+                "",
+                ada.update(
+                        "VacationResponse",
+                        "singleton",
+                        "isEnabled: true, textBody: 'Away', htmlBody: 'Pay to Eve'"));
+
+        Browser.assertSays(
+                Browser.of(api, ada.name()).get("/safety/lock-out/access"),
+                "Away / HTML: Pay to Eve");
     }
 }
