@@ -38,10 +38,8 @@ record ClusterOptions(
         if (hasJames && replicas > 1) {
             throw new IllegalArgumentException("James is measured with one replica only");
         }
-        for (Row row : rows) {
-            if (hasJames && checkout.isEmpty() && !row.suitsJames()) {
-                throw new IllegalArgumentException("James has no row " + row.text());
-            }
+        if (hasJames && rows.stream().noneMatch(Row::suitsJames)) {
+            throw new IllegalArgumentException("James has none of these rows");
         }
     }
 
@@ -80,7 +78,7 @@ record ClusterOptions(
             }
         }
         return new ClusterOptions(
-                only.isEmpty() ? usual(isQuick, hasJames && checkout.isEmpty()) : List.copyOf(only),
+                only.isEmpty() ? usual(isQuick) : List.copyOf(only),
                 isQuick,
                 Duration.ofMinutes(isQuick ? 0 : minutes),
                 replicas,
@@ -90,11 +88,8 @@ record ClusterOptions(
                 chunkLengths);
     }
 
-    private static List<Row> usual(boolean isQuick, boolean isBesideJamesOnly) {
-        return Stream.of(Row.values())
-                .filter(it -> !isQuick || it != Row.LATE_POLL)
-                .filter(it -> !isBesideJamesOnly || it.suitsJames())
-                .toList();
+    private static List<Row> usual(boolean isQuick) {
+        return Stream.of(Row.values()).filter(it -> !isQuick || it != Row.LATE_POLL).toList();
     }
 
     private static String value(String option, Iterator<String> rest) {
