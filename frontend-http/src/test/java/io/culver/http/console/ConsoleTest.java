@@ -13,14 +13,21 @@ import io.culver.node.grpc.OperationsClient;
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the console decides by itself: no mailbox node answers here. */
 class ConsoleTest {
@@ -190,5 +197,17 @@ class ConsoleTest {
         assertEquals(400, post("/login", OWN_FORM, "name=%").status());
         assertEquals(413, post("/login", OWN_FORM, "name=" + "a".repeat(128 * 1024)).status());
         assertEquals(404, get("/assets/../text/en.properties", Map.of()).status());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "de"})
+    void noTextReplacesAnother(String language) throws IOException {
+        Path file =
+                Path.of("src/main/resources/io/culver/http/console/text", language + ".properties");
+        Set<String> keys = new HashSet<>();
+        for (String line : Files.readAllLines(file)) {
+            int end = line.indexOf(" = ");
+            assertTrue(end < 0 || keys.add(line.substring(0, end)), line);
+        }
     }
 }

@@ -61,7 +61,7 @@ public final class AccountsPage {
                         new EraseAccount(
                                 visit.form().requiredTyped("name", LoginName::new),
                                 visit.form().text("id")));
-        return visit.done("/accounts/undelete", "erased");
+        return visit.done("/accounts/undelete", "erasure-ordered");
     }
 
     private static Response undelete(Visit visit) {
