@@ -170,6 +170,7 @@ public final class ParcelCodec<T> {
                 .setReturns(it.returns())
                 .setHasDeletedRows(it.hasDeletedRows())
                 .setHasSlimMetas(it.hasSlimMetas())
+                .setIsAfterOldNodes(it.isAfterOldNodes())
                 .setIsCopy(it.isCopy())
                 .setKeep(it.keep().toMillis())
                 .build();
@@ -185,6 +186,7 @@ public final class ParcelCodec<T> {
                 it.getReturns(),
                 it.getHasDeletedRows(),
                 it.getHasSlimMetas(),
+                it.getIsAfterOldNodes(),
                 it.getIsCopy(),
                 Duration.ofMillis(it.getKeep()));
     }

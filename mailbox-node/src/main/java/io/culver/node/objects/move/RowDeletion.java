@@ -107,15 +107,11 @@ final class RowDeletion {
         return (ports.seesAllNodes() || hasSlimmed(metas)) && ports.maySlim();
     }
 
-    /**
-     * Version 0.4 deleted rows without slimming. Kubernetes hides a pod that hangs, so only the
-     * operator knows when the last such node is gone.
-     */
     private boolean awaitsOrder() {
         return environment
                 .records()
                 .installation()
-                .filter(it -> it.hasDeletedRows() && !it.hasSlimMetas())
+                .filter(Installation::awaitsOrderToSlim)
                 .isPresent();
     }
 
