@@ -1,11 +1,10 @@
 package io.culver.node.upkeep;
 
-import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Segment;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.LoginName;
-import io.culver.model.MailboxName;
 import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -16,18 +15,17 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.walk.job.AccountJob;
 import io.culver.node.walk.job.News;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
- * Version 0.4 has not marked the folders that it restored, so they are recognized by their names:
- * FOLDER/INBOX beside INBOX.
+ * Version 0.4 has not marked the folders that it restored, and users rename them. So each mailbox
+ * is listed that shares emails with an older one.
  */
 @Description(
         name = "account restored-folders",
@@ -36,8 +34,8 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
         task = true,
         reportsProgress = true,
         text = {
-            "Lists restored folders in which a JMAP program would delete the originals, too.",
-            "Versions up to 0.4 made such folders. The exit code is 1 if there are any."
+            "Lists folders in which a JMAP program would delete the originals, too.",
+            "Versions up to 0.4 restored mail into such folders; IMAP's COPY makes them, too. The exit code is 1 if there are any."
         })
 public record ListRestoredFolders(
         @Argument(label = "NAME", text = ChosenAccounts.NAME) Optional<LoginName> account,
@@ -71,52 +69,31 @@ public record ListRestoredFolders(
                 (order, out) -> report(owners.owner(order.account()), out));
     }
 
-    /** Most accounts have no such name, and their messages are not loaded. */
     private static void report(AccountOwner owner, Consumer<News> out) {
-        for (MailboxName folder : candidates(owner.currentOutline())) {
-            AccountState state = owner.current();
-            Roaring64Bitmap inside = emails(state, it -> it.isBelow(folder));
-            long total = inside.getLongCardinality();
-            inside.and(emails(state, it -> !it.isBelow(folder)));
-            if (!inside.isEmpty()) {
+        List<MailboxState> oldestFirst =
+                owner.current().mailboxes().stream()
+                        .sorted(Comparator.comparingLong(it -> it.id().value()))
+                        .toList();
+        var older = new Roaring64Bitmap();
+        for (MailboxState mailbox : oldestFirst) {
+            long[] emails =
+                    mailbox.messages().segments().stream()
+                            .flatMapToLong(ListRestoredFolders::emails)
+                            .toArray();
+            long shared = LongStream.of(emails).filter(older::contains).count();
+            if (shared > 0) {
                 out.accept(
                         News.noted(
-                                "%s shares %s of its %s emails with other folders"
-                                        .formatted(folder, inside.getLongCardinality(), total)));
+                                "%s shares %s of its %s emails with older folders"
+                                        .formatted(mailbox.name(), shared, emails.length)));
             }
+            older.add(emails);
         }
-        out.accept(News.counted(0, 0));
+        out.accept(News.counted(older.getLongCardinality(), 0));
     }
 
-    private static Set<MailboxName> candidates(AccountState state) {
-        Set<String> names =
-                state.mailboxes().stream().map(it -> it.name().value()).collect(Collectors.toSet());
-        Set<MailboxName> folders = new TreeSet<>();
-        for (String name : names) {
-            int end = name.indexOf(MailboxName.SEPARATOR);
-            while (end > 0 && !names.contains(name.substring(end + 1))) {
-                end = name.indexOf(MailboxName.SEPARATOR, end + 1);
-            }
-            if (end > 0) {
-                folders.add(new MailboxName(name.substring(0, end)));
-            }
-        }
-        return folders;
-    }
-
-    private static Roaring64Bitmap emails(AccountState state, Predicate<MailboxName> isWanted) {
-        var emails = new Roaring64Bitmap();
-        List<Segment> segments =
-                state.mailboxes().stream()
-                        .filter(it -> isWanted.test(it.name()))
-                        .flatMap(it -> it.messages().segments().stream())
-                        .toList();
-        for (Segment segment : segments) {
-            for (int row = 0; row < segment.count(); row++) {
-                emails.addLong(segment.email(row).value());
-            }
-        }
-        return emails;
+    private static LongStream emails(Segment segment) {
+        return IntStream.range(0, segment.count()).mapToLong(row -> segment.email(row).value());
     }
 
     @Override
