@@ -26,7 +26,7 @@ public final class IdentityTargets {
 
     private IdentityTargets() {}
 
-    /** One property of an identity: its addresses, or the beginning of a text. */
+    /** One property of an identity: its addresses, or both ends of a text. */
     public record Target(AnnotationName identity, String property, List<String> values) {
         public String text() {
             String field =
@@ -71,7 +71,9 @@ public final class IdentityTargets {
             return property.findValuesAsText("email");
         }
         String line = property.asText().replaceAll("[\\s\\p{Cc}]+", " ").strip();
-        return line.isEmpty() ? List.of() : List.of(line.replaceFirst("(?s)^(.{200}).+", "$1…"));
+        return line.isEmpty()
+                ? List.of()
+                : List.of(line.replaceFirst("(?s)^(.{200}).+(.{200})$", "$1…$2"));
     }
 
     private static List<Target> of(AccountState state) {
