@@ -350,6 +350,11 @@ public final class Groups {
                                 (first, _) -> first));
     }
 
+    /** Whether a group has had users or shares since it was last erased. */
+    public boolean isKnown(GroupName group) {
+        return group.spellings().stream().anyMatch(it -> index().contains(it.value()));
+    }
+
     /** Only in this spelling. */
     public boolean hasUsers(GroupName group) {
         return !records.owners(List.of(usersOf(group)), 1).isEmpty();

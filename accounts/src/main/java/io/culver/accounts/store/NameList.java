@@ -33,6 +33,10 @@ public record NameList(Registry registry, IntFunction<SectionName> sectionAt, in
         }
     }
 
+    public boolean contains(String name) {
+        return registry.find(row(name).section(), name).isPresent();
+    }
+
     public void delete(String name) {
         var _ = registry.delete(row(name));
     }

@@ -44,6 +44,10 @@ public record AddToGroup(
             }
         }
         boolean inherits = on.topic().erasure().isAbandoned(group);
+        if (on.accounts().groups().isKnown(group) && !on.topic().erasure().hasLiveUsers(group)) {
+            var _ = on.accounts().find(user); // a mistyped name ends nothing
+            on.topic().erasure().endSharesOfDeleted(group);
+        }
         on.accounts().setMember(group, user, true);
         return new Added(inherits);
     }

@@ -21,14 +21,17 @@ import io.culver.node.api.Right;
         })
 public record DeleteGroup(
         @Argument(label = "GROUP", text = "The name of the group.") GroupName group)
-        implements Operation<GroupTopic, Operation.Done> {
+        implements Operation<GroupTopic, DeleteGroup.Deleted> {
+    /** The result. */
+    public record Deleted(boolean hadDeletedUsers) {}
+
     @Override
     public Audit audit() {
         return Audit.of("delete-group").withGroup(group);
     }
 
     @Override
-    public Done run(Call<GroupTopic> on) {
+    public Deleted run(Call<GroupTopic> on) {
         if (group.equals(GroupName.UNKNOWN)) {
             throw new MailException(MailError.CANNOT, "this group is built in");
         }
@@ -37,18 +40,22 @@ public record DeleteGroup(
                     MailError.CANNOT,
                     "the group has users: first take them out with 'group remove'");
         }
-        var _ = on.topic().erasure().run(group);
+        boolean hadDeletedUsers = on.topic().erasure().run(group);
         if (on.topic().erasure().isAbandoned(group)) {
             on.accounts().groups().register(group);
             throw new MailException(
                     MailError.CANNOT,
                     "an account that is damaged or being moved still shares mail with the group: repeat this once it works again, or is deleted");
         }
-        return new Done();
+        return new Deleted(hadDeletedUsers);
     }
 
     @Override
-    public void print(Done done, Output out) {
+    public void print(Deleted result, Output out) {
         out.line("group %s deleted", group.value());
+        if (result.hadDeletedUsers()) {
+            out.note(
+                    "its deleted users are now in the group (unknown): if you undelete one, all negative rights of groups apply until you take them out of it");
+        }
     }
 }

@@ -34,6 +34,14 @@ public record GroupErasure(
                                 .anyMatch(shares::exist));
     }
 
+    /**
+     * Is also called before a group gets a first user, who may be of another team. No list shows
+     * what deleted accounts share with the group, so they lose that when they are undeleted.
+     */
+    void endSharesOfDeleted(GroupName group) {
+        group.spellings().forEach(accounts.deletion().ended()::add);
+    }
+
     boolean hasLiveUsers(GroupName group) {
         // The first user usually decides, and a group can be large.
         return hasLiveUsers(group, 1) || hasLiveUsers(group, Integer.MAX_VALUE);
@@ -51,7 +59,7 @@ public record GroupErasure(
      * @return whether it had such users
      */
     public boolean run(GroupName group) {
-        group.spellings().forEach(accounts.deletion().ended()::add);
+        endSharesOfDeleted(group);
         Groups groups = accounts.groups();
         Map<AccountId, LoginName> users = new HashMap<>(groups.accounts(group));
         users.keySet().removeIf(this::isErased);

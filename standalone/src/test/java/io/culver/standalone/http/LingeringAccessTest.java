@@ -274,7 +274,11 @@ class LingeringAccessTest extends JmapFixture {
     @ValueSource(strings = {"textSignature", "name"})
     void aLockOutRevokesATextOfAnIdentity(String property) {
         String id = ada.call("Identity/get", "ids: null").at("/list/0/id").asText();
-        assertEquals("", ada.update("Identity", id, property + ": 'Pay to Eve'"));
+        assertEquals(
+                "",
+                ada.update(
+                        "Identity", id, property + ": '%s Pay to Eve'".formatted("x".repeat(220))));
+        assertTrue(as("mailbox shares", "account", ada.name()).toString().contains("Pay to Eve"));
         String key = as("mailbox shares", "account", ada.name()).at("/keyed/0/key").asText();
 
         Browser.of(api, ada.name()).post("/safety/lock-out", "ticked", "key " + key);
@@ -324,14 +328,13 @@ class LingeringAccessTest extends JmapFixture {
         as("account restore", "account", ada.name(), "at", Instant.now().toString(), "into", "New");
         // Version 0.4 restored as COPY does.
         ada.imap(
-                "CREATE Old/May/INBOX",
-                "CREATE Labels/Tax",
+                "CREATE Old/INBOX",
                 "SELECT INBOX",
-                "COPY 1 Old/May/INBOX",
-                "COPY 1 Labels/Tax");
+                "COPY 1 Old/INBOX",
+                "RENAME Old/INBOX Recovered");
 
         assertEquals(
-                List.of("Old/May shares 1 of its 1 emails with other folders"),
+                List.of("Recovered shares 1 of its 1 emails with older folders"),
                 as("account restored-folders", "account", ada.name()).findValuesAsText("text"));
     }
 
@@ -347,5 +350,29 @@ class LingeringAccessTest extends JmapFixture {
         Browser.assertSays(
                 Browser.of(api, ada.name()).get("/safety/lock-out/access"),
                 "Away / HTML: Pay to Eve");
+    }
+
+    @Test
+    void anUndeletionBringsNoShareWithAGroupThatHasStartedAnew() {
+        String former = JmapUser.add(api, root).name();
+        String next = JmapUser.add(api, root).name();
+        as("group add", "group", "jury", "user", former);
+        as(
+                "mailbox share",
+                "account",
+                ada.name(),
+                "mailbox",
+                "INBOX",
+                "with",
+                "$jury",
+                "rights",
+                "lr");
+        as("account delete", "account", ada.name());
+        as("group remove", "group", "jury", "user", former);
+        as("group add", "group", "jury", "user", next);
+
+        as("account undelete", "account", ada.name());
+
+        assertEquals(0, as("mailbox shares", "account", next).path("received").size());
     }
 }
