@@ -501,7 +501,7 @@ culver:
     # with a new one.
     end-sessions: false
     # Whether an account is linked to its user's id at the provider, so that a later user with the same name is
-    # refused. Turn it off if several users log in with one name, or if a user's id differs from client to client.
+    # refused. Turn it off if several users share one account, or if a user's id differs from client to client.
     link-accounts: true
     # Which tokens Culver asks the provider to check. `never` asks about none. `opaque` asks about tokens that
     # only the provider can read. `always` asks about all, so that a revoked token is rejected at once.

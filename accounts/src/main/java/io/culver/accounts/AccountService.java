@@ -151,7 +151,12 @@ public final class AccountService implements AutoCloseable {
     }
 
     private ExternalLogins external(IdentitySources identities) {
-        return new ExternalLogins(identities, store.directory(), accounts, recipients.leavers());
+        return new ExternalLogins(
+                identities,
+                store.directory(),
+                accounts,
+                recipients.leavers(),
+                recipients::isInheritedAlias);
     }
 
     private void connect() {

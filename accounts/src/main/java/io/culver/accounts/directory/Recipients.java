@@ -243,4 +243,14 @@ public final class Recipients {
                 .log("Account added for its first mail");
         return Optional.of(entry);
     }
+
+    /**
+     * Whether a name of an account is an alias that an account has had before, such as a leaver's
+     * address.
+     */
+    public boolean isInheritedAlias(DirectoryEntry account, LoginName name) {
+        List<LoginName> all = forms.of(name);
+        return !all.contains(account.login())
+                && (deleted.isRecorded(all) || accounts.wasGivenUp(all));
+    }
 }

@@ -20,6 +20,8 @@ import io.culver.model.login.SignOnRefusal;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Logins of users whom another system authenticates, and their accounts. */
@@ -28,13 +30,16 @@ public final class ExternalLogins {
     private final AccountDirectory directory;
     private final Accounts accounts;
     private final Leavers leavers;
+    private final BiPredicate<DirectoryEntry, LoginName> isInheritedAlias;
     private volatile BiConsumer<AccountId, Optional<Instant>> signOnGuard = (_, _) -> {};
 
     public ExternalLogins(
             IdentitySources sources,
             AccountDirectory directory,
             Accounts accounts,
-            Leavers leavers) {
+            Leavers leavers,
+            BiPredicate<DirectoryEntry, LoginName> isInheritedAlias) {
+        this.isInheritedAlias = isInheritedAlias;
         this.leavers = leavers;
         this.sources = sources;
         this.directory = directory;
@@ -96,13 +101,17 @@ public final class ExternalLogins {
 
     private DirectoryEntry entry(ExternalUser user) {
         DirectoryEntry entry = account(user);
+        if (entry.isDisabled()) {
+            return entry; // the login fails, and must not link the account
+        }
         if (!entry.hasPassword()
                 && user.entry().filter(it -> !leavers.isOwnEntry(entry, it)).isPresent()) {
             throw refusal(
                     "The account belongs to an earlier LDAP entry with this name; see 'account relink'");
         }
+        BooleanSupplier isInherited = () -> isInheritedAlias.test(entry, user.login());
         if (user.subject()
-                .filter(it -> !leavers.subjects().admits(entry.account(), user.login(), it))
+                .filter(it -> !leavers.subjects().admits(entry.account(), it, isInherited))
                 .isPresent()) {
             throw SignOnRefusal.EARLIER_USER.because("see 'account relink'");
         }

@@ -1,11 +1,9 @@
 package io.culver.accounts.source;
 
-import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
-import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -13,23 +11,31 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
- * Which user of the OpenID provider has opened an account under each of its names. A later user
- * with that name is another person. OpenID Connect Core 1.0 §5.7
+ * Which user of the OpenID provider an account belongs to. A later user with one of its names is
+ * another person. OpenID Connect Core 1.0 §5.7
  */
 public record LinkedSubjects(Registry registry) {
-    /** More than an account has names. Beyond it, the oldest link is dropped. */
-    private static final int LINKS = 4 * AccountLimits.ALIASES;
+    /** One for each issuer, or for each client of one. Beyond it, the oldest link is dropped. */
+    private static final int LINKS = 100;
+
+    /** Stands for the links after the operator has given the account to its next user. */
+    private static final String RELINKED = "relinked";
 
     private static final int ATTEMPTS = 10;
 
     /** A user's id, which their provider never gives to anybody else. */
     public record Subject(String issuer, String id) {}
 
-    /** Links the name at its first login with this provider. Fails with {@code UNAVAILABLE}. */
-    public boolean admits(AccountId account, LoginName name, Subject subject) {
-        String key = digest(subject.issuer + " " + name.unicode()) + "=";
+    /**
+     * Links the account at its first login with this provider. Fails with {@code UNAVAILABLE}.
+     *
+     * @param needsRelink whether this login may link it only after the operator's command
+     */
+    public boolean admits(AccountId account, Subject subject, BooleanSupplier needsRelink) {
+        String key = digest(subject.issuer) + "=";
         String link = key + digest(subject.id);
         for (int i = 0; i < ATTEMPTS; i++) {
             Optional<Registry.Row> row = find(account);
@@ -37,6 +43,9 @@ public record LinkedSubjects(Registry registry) {
                     new ArrayList<>(row.map(LinkedSubjects::linksIn).orElse(List.of()));
             if (links.stream().anyMatch(it -> it.startsWith(key))) {
                 return links.contains(link);
+            }
+            if (!links.remove(RELINKED) && needsRelink.getAsBoolean()) {
+                return false;
             }
             links.addFirst(link);
             if (store(account, row, links.stream().limit(LINKS).toList())) {
@@ -46,9 +55,11 @@ public record LinkedSubjects(Registry registry) {
         throw new MailException(MailError.UNAVAILABLE, "Too many first logins to one account");
     }
 
-    /** Gives each name to whoever logs in with it next. */
+    /** Gives the account to the user who logs in next. */
     void unlink(AccountId account) {
-        find(account).ifPresent(registry::delete);
+        if (!store(account, find(account), List.of(RELINKED))) {
+            throw new MailException(MailError.UNAVAILABLE, "A user has just logged in; try again");
+        }
     }
 
     private boolean store(AccountId account, Optional<Registry.Row> present, List<String> links) {

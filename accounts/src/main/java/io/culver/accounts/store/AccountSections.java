@@ -174,7 +174,7 @@ public final class AccountSections {
             new Section(
                     "journal-oidc-XYZ",
                     Section.ACCOUNT_ID,
-                    "for each name, `DIGEST=DIGEST`: of issuer and name, and of the user's id there",
+                    "`DIGEST=DIGEST` of each OpenID issuer and its user's id; or `relinked`",
                     Bound.readByName("such accounts / 4,096"),
                     Fate.ofAccount(
                             SHIPPED, Fate.Pack.CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));

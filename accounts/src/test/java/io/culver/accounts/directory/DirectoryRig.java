@@ -81,7 +81,8 @@ public final class DirectoryRig implements AutoCloseable {
                         sources,
                         store.directory(),
                         accounts,
-                        new Leavers(sources, store.registry(), clock));
+                        new Leavers(sources, store.registry(), clock),
+                        (_, _) -> false);
         var byPassword =
                 new PasswordLogins(
                         store.directory(),

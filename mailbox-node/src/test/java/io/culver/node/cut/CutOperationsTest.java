@@ -39,7 +39,7 @@ class CutOperationsTest {
                     "mailbox revoke",
                     "runs 'mailbox share' or 'mailbox sender', or makes one change of a log",
                     "account relink",
-                    "deletes independent rows, which only logins by LDAP or OpenID write",
+                    "resets independent rows, which only logins by LDAP or OpenID read",
                     "cluster tune",
                     "changes options of tables, and no row");
 

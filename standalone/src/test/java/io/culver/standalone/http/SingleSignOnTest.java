@@ -183,6 +183,35 @@ class SingleSignOnTest {
     }
 
     @Test
+    void theAddressOfALeaverDoesNotOpenTheAccountOfAColleague() {
+        String leaver = add("leaver@example.org", "*");
+        String heir = add("heir@example.org", "*");
+        api.call(root, "account delete", "account", leaver).ok();
+        api.call(root, "account alias", "account", heir, "alias", leaver).ok();
+
+        become(leaver, Map.of("sub", "newcomer"));
+        assertSays(signOn(), "had that name earlier");
+        become(heir, Map.of("sub", "heir"));
+        logInByToken();
+        become(leaver, Map.of("sub", "newcomer"));
+        assertSays(signOn(), "had that name earlier");
+        become(leaver, Map.of("sub", "heir"));
+        logInByToken();
+    }
+
+    @Test
+    void aRefusedLoginLinksNothing() {
+        String name = add("resting@example.org", "*");
+        api.call(root, "account disable", "account", name).ok();
+        become(name, Map.of("sub", "stranger"));
+        assertEquals(403, signOn().status());
+        api.call(root, "account enable", "account", name).ok();
+
+        become(name, Map.of("sub", "owner"));
+        assertEquals(200, signOn().status());
+    }
+
+    @Test
     void entraIdHasAnotherSubjectForEachClient() {
         String name = add("jones@example.org", "*");
         provider.subjectType = "pairwise";

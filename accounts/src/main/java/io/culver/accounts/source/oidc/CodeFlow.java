@@ -128,6 +128,9 @@ public final class CodeFlow implements LoginMethod {
         metadata.requireReachable();
         var scope = new Scope("openid");
         client.scopes.forEach(scope::add);
+        if (config.linksAccounts() && metadata.hasOnlyPairwiseSubjects()) {
+            scope.add("profile"); // without it, Entra ID leaves the user's id out
+        }
         var request =
                 new AuthenticationRequest.Builder(
                                 ResponseType.CODE, scope, new ClientID(client.id), client.redirect)

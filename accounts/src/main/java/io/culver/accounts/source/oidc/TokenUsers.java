@@ -71,7 +71,7 @@ record TokenUsers(
         }
         return new ExternalUser(
                         rules.user(all), config.addsAccounts(), expires, groups.in(all, hasFailed))
-                .withSubject(subject(known.getFirst()));
+                .withSubject(all.stream().flatMap(it -> subject(it).stream()).findFirst());
     }
 
     /**
@@ -83,7 +83,8 @@ record TokenUsers(
             return Optional.empty();
         }
         String issuer = config.issuer().toString();
-        if (metadata.hasOnlyPairwiseSubjects()) {
+        if (metadata.hasOnlyPairwiseSubjects()
+                || (token.containsKey("oid") && token.containsKey("tid"))) {
             // Without oid, a user is known only to each client.
             List<String> client =
                     Stream.of("aud", "azp", "appid", "client_id")
