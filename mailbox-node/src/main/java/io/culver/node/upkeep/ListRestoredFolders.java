@@ -5,6 +5,7 @@ import io.culver.mailbox.domain.Segment;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
 import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -16,12 +17,14 @@ import io.culver.node.api.Right;
 import io.culver.node.walk.job.AccountJob;
 import io.culver.node.walk.job.News;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * Version 0.4 has not marked the folders that it restored, and users rename them. So each mailbox
@@ -74,22 +77,30 @@ public record ListRestoredFolders(
                 owner.current().mailboxes().stream()
                         .sorted(Comparator.comparingLong(it -> it.id().value()))
                         .toList();
-        var older = new Roaring64Bitmap();
+        Map<Long, MailboxName> firstPlaces = new HashMap<>();
         for (MailboxState mailbox : oldestFirst) {
             long[] emails =
                     mailbox.messages().segments().stream()
                             .flatMapToLong(ListRestoredFolders::emails)
                             .toArray();
-            long shared = LongStream.of(emails).filter(older::contains).count();
-            if (shared > 0) {
+            Map<MailboxName, Integer> shared = new TreeMap<>();
+            for (long email : emails) {
+                shared.merge(
+                        firstPlaces.computeIfAbsent(email, _ -> mailbox.name()), 1, Integer::sum);
+            }
+            shared.remove(mailbox.name());
+            for (var other : shared.entrySet()) {
+                String line = "%s shares %s of its %s emails with %s";
                 out.accept(
                         News.noted(
-                                "%s shares %s of its %s emails with older folders"
-                                        .formatted(mailbox.name(), shared, emails.length)));
+                                line.formatted(
+                                        mailbox.name(),
+                                        other.getValue(),
+                                        emails.length,
+                                        other.getKey())));
             }
-            older.add(emails);
         }
-        out.accept(News.counted(older.getLongCardinality(), 0));
+        out.accept(News.counted(firstPlaces.size(), 0));
     }
 
     private static LongStream emails(Segment segment) {

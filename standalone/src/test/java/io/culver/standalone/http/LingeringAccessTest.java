@@ -334,7 +334,7 @@ class LingeringAccessTest extends JmapFixture {
                 "RENAME Old/INBOX Recovered");
 
         assertEquals(
-                List.of("Recovered shares 1 of its 1 emails with older folders"),
+                List.of("Recovered shares 1 of its 1 emails with INBOX"),
                 as("account restored-folders", "account", ada.name()).findValuesAsText("text"));
     }
 
