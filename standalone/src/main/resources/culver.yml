@@ -502,6 +502,7 @@ culver:
     end-sessions: false
     # Whether an account is linked to its user's id at the provider, so that a later user with the same name is
     # refused. Turn it off if several users share one account, or if a user's id differs from client to client.
+    # Any token with one of an account's names then opens it, so give no account a leaver's address.
     link-accounts: true
     # Which tokens Culver asks the provider to check. `never` asks about none. `opaque` asks about tokens that
     # only the provider can read. `always` asks about all, so that a revoked token is rejected at once.

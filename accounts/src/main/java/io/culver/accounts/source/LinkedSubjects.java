@@ -21,9 +21,6 @@ public record LinkedSubjects(Registry registry) {
     /** One for each issuer, or for each client of one. Beyond it, the oldest link is dropped. */
     private static final int LINKS = 100;
 
-    /** Stands for the links after the operator has given the account to its next user. */
-    private static final String RELINKED = "relinked";
-
     private static final int ATTEMPTS = 10;
 
     /** A user's id, which their provider never gives to anybody else. */
@@ -32,9 +29,9 @@ public record LinkedSubjects(Registry registry) {
     /**
      * Links the account at its first login with this provider. Fails with {@code UNAVAILABLE}.
      *
-     * @param needsRelink whether this login may link it only after the operator's command
+     * @param isDoubtful whether this login may be another person's, and so cannot make the link
      */
-    public boolean admits(AccountId account, Subject subject, BooleanSupplier needsRelink) {
+    public boolean admits(AccountId account, Subject subject, BooleanSupplier isDoubtful) {
         String key = digest(subject.issuer) + "=";
         String link = key + digest(subject.id);
         for (int i = 0; i < ATTEMPTS; i++) {
@@ -44,7 +41,7 @@ public record LinkedSubjects(Registry registry) {
             if (links.stream().anyMatch(it -> it.startsWith(key))) {
                 return links.contains(link);
             }
-            if (!links.remove(RELINKED) && needsRelink.getAsBoolean()) {
+            if (isDoubtful.getAsBoolean()) {
                 return false;
             }
             links.addFirst(link);
@@ -57,9 +54,7 @@ public record LinkedSubjects(Registry registry) {
 
     /** Gives the account to the user who logs in next. */
     void unlink(AccountId account) {
-        if (!store(account, find(account), List.of(RELINKED))) {
-            throw new MailException(MailError.UNAVAILABLE, "A user has just logged in; try again");
-        }
+        find(account).ifPresent(registry::delete);
     }
 
     private boolean store(AccountId account, Optional<Registry.Row> present, List<String> links) {

@@ -174,7 +174,7 @@ public final class AccountSections {
             new Section(
                     "journal-oidc-XYZ",
                     Section.ACCOUNT_ID,
-                    "`DIGEST=DIGEST` of each OpenID issuer and its user's id; or `relinked`",
+                    "`DIGEST=DIGEST` of each OpenID issuer and its user's id",
                     Bound.readByName("such accounts / 4,096"),
                     Fate.ofAccount(
                             SHIPPED, Fate.Pack.CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));

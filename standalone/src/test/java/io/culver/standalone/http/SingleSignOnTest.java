@@ -188,6 +188,7 @@ class SingleSignOnTest {
         String heir = add("heir@example.org", "*");
         api.call(root, "account delete", "account", leaver).ok();
         api.call(root, "account alias", "account", heir, "alias", leaver).ok();
+        api.call(root, "account relink", "account", heir).ok();
 
         become(leaver, Map.of("sub", "newcomer"));
         assertSays(signOn(), "had that name earlier");
