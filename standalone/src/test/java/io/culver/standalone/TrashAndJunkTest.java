@@ -23,6 +23,7 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.LoggedLines;
 import io.culver.storage.embedded.EmbeddedConfig;
+import io.culver.testkit.Moment;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.net.FakeRspamd;
@@ -153,7 +154,7 @@ class TrashAndJunkTest {
             assertEquals(
                     List.of("trash: never (default)", "junk: 14d (default)"),
                     run("account", "expiry", "ada"));
-            Instant before = Instant.now();
+            Instant before = Moment.between();
             Commands.refuses(
                     "not a number of days: 12h",
                     command("account", "expiry", "ada", "--trash=12h"));

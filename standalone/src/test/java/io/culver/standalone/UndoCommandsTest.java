@@ -12,11 +12,11 @@ import io.culver.proto.mailbox.v1.AccountMovesGrpc;
 import io.culver.proto.mailbox.v1.HoldAccountRequest;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
+import io.culver.testkit.Moment;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.RunningIdle;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +102,7 @@ class UndoCommandsTest {
         try (ImapClient laptop = laptopOf("ada", 3010);
                 ImapClient phone = device("ada", "Phone")) {
             Set<String> before = view(laptop, "Invoices");
-            String since = Instant.now().toString();
+            String since = Moment.between().toString();
             send(phone, "SELECT Invoices", "STORE 1:* +FLAGS.SILENT (\\Seen)", "MOVE 1:* Trash");
             send(laptop, "CREATE Filed", "SELECT Trash", "MOVE 101:110 Filed");
             send(phone, "SELECT Trash", "STORE 1:* +FLAGS.SILENT (\\Deleted)", "EXPUNGE");
@@ -154,7 +154,7 @@ class UndoCommandsTest {
         try (ImapClient laptop = laptopOf("bob", 4);
                 ImapClient phone = device("bob", "Phone")) {
             Set<String> before = view(laptop, "Invoices");
-            String then = Instant.now().toString();
+            String then = Moment.between().toString();
             send(
                     phone,
                     "SELECT Invoices",

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.culver.testkit.Moment;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -175,7 +176,7 @@ class LingeringAccessTest extends JmapFixture {
     @Test
     void aRestoredFolderSpendsNoUndo() {
         var _ = ada.append("INBOX", "Subject: tax\n\n");
-        String before = Instant.now().toString();
+        String before = Moment.between().toString();
         ada.imap("SELECT INBOX", "STORE 1 +FLAGS (\\Deleted)", "EXPUNGE");
         String loss = as("account missing", "account", ada.name()).at("/losses/0/id").asText();
         assertNotEquals("", loss);

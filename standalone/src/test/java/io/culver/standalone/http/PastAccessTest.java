@@ -9,11 +9,11 @@ import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.node.access.Access;
 import io.culver.node.account.AddAccounts;
+import io.culver.testkit.Moment;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -154,7 +154,7 @@ class PastAccessTest {
         String name = "carol@a.org";
         String user = add(name);
         var _ = add("guest@b.org");
-        String since = Instant.now().toString();
+        String since = Moment.between().toString();
         try (ImapClient owner = api.imap(name);
                 ImapClient guest = api.imap("guest@b.org")) {
             owner.append("INBOX", "Subject: shared\r\n\r\n".getBytes(StandardCharsets.US_ASCII))
