@@ -106,7 +106,12 @@ final class Rounds implements AutoCloseable {
         Thread.sleep(AFTERMATH);
         Figures before = it.subject.counts().plus(ring.written());
         Stopwatch watch = stopwatch(it);
-        int units = it.work.round(length);
+        int units;
+        try {
+            units = it.work.round(length);
+        } catch (IOException e) {
+            throw new IOException(it.subject.name() + ": " + e.getMessage(), e);
+        }
         Thread.sleep(AFTERMATH);
         Figures times = watch.read().beyond(Figures.median(it.idleCores));
         return it.subject
