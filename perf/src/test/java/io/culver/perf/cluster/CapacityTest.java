@@ -37,8 +37,7 @@ class CapacityTest {
     void pageAndDrawingFollowFromTheMeasurements() throws IOException {
         Path text = ROOT.resolve("docs/reference/capacity.md");
         Path drawing = ROOT.resolve("docs/images/capacity.svg");
-        // Later rows replace earlier ones. Only the notes of today's mail count.
-        var results = Results.parse(kept("cluster").replaceAll("(?m)^#.*\n", "") + kept("today"));
+        var results = Results.parse(kept("cluster"));
         var page = new CapacityPage(Files.readString(text), results, kept("ageing"));
         if ("rewrite".equals(System.getProperty("capacity"))) {
             Files.writeString(text, page.text());
