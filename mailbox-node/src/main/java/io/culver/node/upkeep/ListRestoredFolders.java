@@ -89,18 +89,15 @@ public record ListRestoredFolders(
                         firstPlaces.computeIfAbsent(email, _ -> mailbox.name()), 1, Integer::sum);
             }
             shared.remove(mailbox.name());
-            for (var other : shared.entrySet()) {
-                String line = "%s shares %s of its %s emails with %s";
-                out.accept(
-                        News.noted(
-                                line.formatted(
-                                        mailbox.name(),
-                                        other.getValue(),
-                                        emails.length,
-                                        other.getKey())));
-            }
+            shared.forEach((other, count) -> out.accept(finding(mailbox, count, other)));
         }
         out.accept(News.counted(firstPlaces.size(), 0));
+    }
+
+    private static News finding(MailboxState mailbox, int shared, MailboxName other) {
+        return News.noted(
+                "%s shares %s of its %s emails with %s"
+                        .formatted(mailbox.name(), shared, mailbox.messages().count(), other));
     }
 
     private static LongStream emails(Segment segment) {
