@@ -145,6 +145,7 @@ class SlowClientTest {
         try (CulverHost host = host(timeouts);
                 ImapClient client = loggedIn(host)) {
             RunningIdle idle = client.idle();
+            client.showNotices();
             for (int beat = 0; beat < 8; beat++) {
                 assertEquals("* OK Still here", client.read().text());
             }

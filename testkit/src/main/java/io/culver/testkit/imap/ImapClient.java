@@ -37,6 +37,7 @@ public final class ImapClient implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final int SMALL_BUFFER = 2048;
     private static final String PROGRESS = "* OK [INPROGRESS";
+    private static final String HEARTBEAT = "* OK Still here";
 
     /** Five minutes of them. The next one is returned, so that a hanging command shows. */
     private static final int NOTICES_MAX = 30;
@@ -46,7 +47,7 @@ public final class ImapClient implements AutoCloseable {
     private ResponseReader in;
     private @Nullable Inflated inflated; // null without compression
     private int commands;
-    private boolean showsProgress;
+    private boolean showsNotices;
 
     private ImapClient(Socket socket) throws IOException {
         this(socket, ResponseReader.INITIAL_BUFFER);
@@ -198,15 +199,32 @@ public final class ImapClient implements AutoCloseable {
         }
     }
 
-    /** From now on, reads also return INPROGRESS. */
-    public void showProgress() {
-        showsProgress = true;
+    /** From now on, reads also return INPROGRESS and heartbeats. */
+    public void showNotices() {
+        showsNotices = true;
+    }
+
+    /** Heartbeats follow the wall clock, so one can come at any point of a test. */
+    private ResponseLine next() throws IOException {
+        long start = System.nanoTime();
+        ResponseLine line = afterProgress();
+        if (showsNotices || !line.startsWith(HEARTBEAT)) {
+            return line;
+        }
+        int timeout = socket.getSoTimeout();
+        long waited = Duration.ofNanos(System.nanoTime() - start).toMillis();
+        socket.setSoTimeout(Math.toIntExact(Math.max(1, timeout - waited)));
+        try {
+            return next();
+        } finally {
+            socket.setSoTimeout(timeout);
+        }
     }
 
     /** Any command can get INPROGRESS on a busy machine, so it is skipped. RFC 9585 §4 */
-    private ResponseLine next() throws IOException {
+    private ResponseLine afterProgress() throws IOException {
         ResponseLine line = in.next();
-        for (int i = 0; i < NOTICES_MAX && !showsProgress && line.startsWith(PROGRESS); i++) {
+        for (int i = 0; i < NOTICES_MAX && !showsNotices && line.startsWith(PROGRESS); i++) {
             line = in.next();
         }
         return line;

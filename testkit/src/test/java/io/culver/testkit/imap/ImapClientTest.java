@@ -28,12 +28,16 @@ final class ImapClientTest {
     }
 
     @Test
-    void skipsNoticesOfProgressUnlessTheyAreWanted() throws IOException {
-        String notice = "* OK [INPROGRESS (NIL NIL NIL)] Still working";
+    void skipsNoticesUnlessTheyAreWanted() throws IOException {
+        assertSkipped("* OK [INPROGRESS (NIL NIL NIL)] Still working");
+        assertSkipped("* OK Still here");
+    }
+
+    private static void assertSkipped(String notice) throws IOException {
         try (var server = answering(notice + "\r\n* SEARCH 2\r\n%s OK done\r\n");
                 ImapClient client = greeted(server)) {
             assertEquals(List.of("* SEARCH 2"), texts(client.command("SEARCH ALL")));
-            client.showProgress();
+            client.showNotices();
             assertEquals(List.of(notice, "* SEARCH 2"), texts(client.command("SEARCH ALL")));
         }
     }

@@ -58,7 +58,7 @@ class InProgressTest {
         client.append("INBOX", "Subject: x\r\n\r\ny".getBytes(StandardCharsets.US_ASCII)).orThrow();
         client.command("CREATE other").orThrow();
         client.command("SELECT INBOX").orThrow();
-        client.showProgress();
+        client.showNotices();
     }
 
     @AfterEach
