@@ -3,6 +3,7 @@
 import base64
 import csv
 import io
+import plistlib
 import threading
 import zipfile
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -17,9 +18,9 @@ EDITH = "edith.clarke@example.org"
 
 def downloaded(you, path):
     you.routes.add("GET " + path)
-    script = """return fetch(document.querySelector('a[download]').href)
+    script = """return fetch(document.querySelector(`a[href^='${arguments[0]}']`).href)
         .then(it => it.arrayBuffer()).then(it => [...new Uint8Array(it)])"""
-    return bytes(you.run(script))
+    return bytes(you.run(script, path))
 
 
 def manage_an_account(trial, you):
@@ -36,6 +37,8 @@ def manage_an_account(trial, you):
     you.reads("@example.org: all mail for unknown names", "edith@example.org")
     you.press("Remove: edith@")
     you.lacks("edith@example.org")
+    profile = plistlib.loads(downloaded(you, "/account/profile"))["PayloadContent"][0]
+    equal((EDITH, "imap.example.org"), (profile["EmailAddress"], profile["IncomingMailServerHostName"]), "her Apple profile")
     you.unfold("Import mail")
     you.choose_file(trial.write("mbox", "From a Thu Jan  1 00:00:00 2026\nSubject: Graphs\n\nText\n\n"))
     you.press("Import the file")
@@ -87,6 +90,10 @@ def use_the_table(_, you):
     you.fill(what="delete")
     you.confirm("Apply")
     you.reads("1 account is deleted")
+    you.open("/accounts/undelete")
+    you.confirm("Erase: " + EDITH)
+    you.reads("The erasure is ordered")
+    you.lacks(EDITH)
 
     you.press("Groups")
     you.fill(name="sales@example.org", user="bob@example.org")
@@ -98,8 +105,13 @@ def use_the_table(_, you):
     you.press("Use this address")
     you.inspect("groups")
     you.confirm("Remove: orders")
+    you.fill(address="offers@example.org")
+    you.press("Use this address")
     you.press("Remove: bob")
-    you.reads("There are none")
+    you.reads("There are none", "unless you delete it", "offers@example.org")
+    you.confirm("Delete the group")
+    you.reads("Saved")
+    you.lacks("sales@example.org")
 
 
 def look_after_a_receiver(_, you):

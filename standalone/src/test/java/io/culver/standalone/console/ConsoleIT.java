@@ -75,6 +75,8 @@ class ConsoleIT {
         settings.put(
                 "culver.console.client-secret-file",
                 Files.writeString(folder.resolve("secret"), Office.PASSWORD).toString());
+        settings.put("culver.setup.imap", "imaps://imap.example.org");
+        settings.put("culver.setup.submission", "smtps://smtp.example.org");
         settings.put("culver.oidc.issuer", issuer);
         settings.put("culver.oidc.audience", "culver");
         settings.put("culver.lmtp.relay", "localhost:" + relay.getLocalPort());
