@@ -109,9 +109,12 @@ def use_the_table(_, you):
     you.press("Use this address")
     you.press("Remove: bob")
     you.reads("There are none", "unless you delete it", "offers@example.org")
+    you.press("Groups")
+    you.reads("sales@example.org: no users")
+    you.press("sales@")
     you.confirm("Delete the group")
     you.reads("Saved")
-    you.lacks("sales@example.org")
+    you.lacks("sales@example.org: no users")
 
 
 def look_after_a_receiver(_, you):
