@@ -37,6 +37,7 @@ STEPS = [
     second_day.look_after_a_domain,
     bad_input.markup_of_a_user,
     bad_input.markup_for_an_administrator,
+    second_day.erase_a_deleted_account,
     officers.obey_an_order,
 ]
 

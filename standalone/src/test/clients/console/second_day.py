@@ -90,10 +90,6 @@ def use_the_table(_, you):
     you.fill(what="delete")
     you.confirm("Apply")
     you.reads("1 account is deleted")
-    you.open("/accounts/undelete")
-    you.confirm("Erase: " + EDITH)
-    you.reads("The erasure is ordered")
-    you.lacks(EDITH)
 
     you.press("Groups")
     you.fill(name="sales@example.org", user="bob@example.org")
@@ -182,3 +178,11 @@ def look_after_a_domain(trial, you):
     you.inspect()
     you.go(SECURE + "/attention")
     you.reads("You may not do that")
+
+
+def erase_a_deleted_account(_, you):
+    you.log_in_by_token()
+    you.open("/accounts/undelete")
+    you.confirm("Erase: " + EDITH)
+    you.reads("The erasure is ordered")
+    you.lacks(EDITH)
