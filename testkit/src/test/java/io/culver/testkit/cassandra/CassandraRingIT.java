@@ -1,6 +1,6 @@
 package io.culver.testkit.cassandra;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
@@ -22,7 +22,8 @@ final class CassandraRingIT {
         List<CassandraProcess> ring =
                 CassandraNode.ring(3, _ -> NodeSetting.of(CommitLogSync.PERIODIC));
         try (CqlSession session = connect(ring.getFirst())) {
-            assertEquals(3, session.getMetadata().getNodes().size());
+            // A node answers clients before gossip has told the others of it.
+            eventually(() -> session.getMetadata().getNodes().size() == 3);
             session.execute(
                     "CREATE KEYSPACE ring_it WITH replication ="
                             + " {'class': 'SimpleStrategy', 'replication_factor': 3}");
