@@ -28,7 +28,9 @@ final class Combinations {
     private static final Map<String, String> REFUSED =
             Map.ofEntries(
                     Map.entry("hold (search|export)", BLANK_CRITERION),
-                    Map.entry("account (resync|verify)|search (rebuild|verify|status)", ONE_OR_ALL),
+                    Map.entry(
+                            "account (resync|verify|restored-folders)|search (rebuild|verify|status)",
+                            ONE_OR_ALL),
                     Map.entry(
                             "account add",
                             ONE_OR_FILE

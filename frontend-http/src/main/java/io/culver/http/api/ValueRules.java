@@ -4,6 +4,7 @@ import io.culver.node.account.RetentionPeriod;
 import io.culver.node.api.Field;
 import io.culver.node.api.OperationType;
 import io.culver.node.api.Paged;
+import io.culver.node.cluster.TuneTables;
 import io.culver.node.domain.SetBrand;
 import io.culver.node.listing.SetPerson;
 import io.culver.node.past.RowId;
@@ -115,6 +116,7 @@ final class ValueRules {
                             "([1-9][0-9]{0,3}|[12][0-9]{4}|3[0-5][0-9]{3}|36[0-4][0-9]{2}|36500)d|never|default",
                             "30d"),
                     text("account names separator", "[/.]", "."),
+                    text("cluster tune table", String.join("|", TuneTables.TABLES), "slim_meta"),
                     text("event follow share", "[1-9][0-9]?/[1-9][0-9]?", "2/8"),
                     text("account names prefix", "([^./%*" + CONTROLS + "]{1,63}[/.])?", "INBOX."),
                     text(

@@ -29,9 +29,11 @@ public record TuneTables(
                         text = "Only this one: blob_chunk, message_meta, slim_meta or sort_keys.")
                 Optional<String> table)
         implements Operation<ClusterTopic, TuneTables.Tuned> {
+    public static final List<String> TABLES = Compaction.TABLES;
+
     public TuneTables {
-        if (table.filter(it -> !Compaction.TABLES.contains(it)).isPresent()) {
-            throw new WrongUsage("--table must be one of " + String.join(", ", Compaction.TABLES));
+        if (table.filter(it -> !TABLES.contains(it)).isPresent()) {
+            throw new WrongUsage("--table must be one of " + String.join(", ", TABLES));
         }
     }
 
