@@ -107,6 +107,9 @@ record UpgradeCommands(EarlierVersion version, ClusterProcess newNode, Path fold
         runEarlier("search verify carol");
         List<String> accounts = runEarlier("account list").lines().toList();
         assertTrue(accounts.contains("carol"), accounts::toString);
+        if (version == EarlierVersion.FIRST) { // it lists them in the order of the store
+            accounts = accounts.stream().sorted().toList();
+        }
         assertEquals(runNew("account list").output().lines().toList(), accounts);
     }
 
