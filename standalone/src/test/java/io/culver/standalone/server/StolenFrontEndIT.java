@@ -235,7 +235,9 @@ class StolenFrontEndIT {
             Set<String> open = new TreeSet<>();
             for (var method : methods()) {
                 String name = method.getFullMethodName();
-                if (LOGINS.contains(name) || name.matches(".*(Weights|Dialogues)/Follow")) {
+                // A front end makes these calls for itself, with no user's grant.
+                boolean isOwn = name.matches(".*(Weights/(Follow|Leave)|Dialogues/Follow)");
+                if (LOGINS.contains(name) || isOwn) {
                     continue;
                 }
                 for (Octets token : List.of(Octets.EMPTY, ofEve, expired)) {
