@@ -13,18 +13,17 @@ public record VacationNotes(AccountOwners owners, NameForms forms) {
 
     public VacationResponse read(AccountId account) {
         var filters = new SimpleFilters(new StoredScripts(owners.owner(account)).read());
-        AbsenceNote it = filters.absence().orElse(AbsenceNote.NONE);
-        return new VacationResponse(
-                it.isOn() && filters.runs(SimpleFilters.ABSENCE),
-                it.subject(),
-                it.text(),
-                it.html(),
-                it.from(),
-                it.until());
+        return response(
+                filters.absence().orElse(AbsenceNote.NONE), filters.runs(SimpleFilters.ABSENCE));
     }
 
-    /** Fails as {@link SetAbsence}. */
-    public void write(DirectoryEntry user, VacationResponse it) {
+    private static VacationResponse response(AbsenceNote it, boolean runs) {
+        return new VacationResponse(
+                it.isOn() && runs, it.subject(), it.text(), it.html(), it.from(), it.until());
+    }
+
+    /** Returns the note as it is stored. Fails as {@link SetAbsence}. */
+    public VacationResponse write(DirectoryEntry user, VacationResponse it) {
         var note =
                 new AbsenceNote(
                         it.isOn(),
@@ -38,5 +37,7 @@ public record VacationNotes(AccountOwners owners, NameForms forms) {
                         SetAbsence.addresses(user, forms));
         new StoredScripts(owners.owner(user.account()))
                 .change(stored -> new SimpleFilters(stored).with(note));
+        // If a further read of the store failed, the caller would take the change as refused.
+        return response(AbsenceNote.read(note.script()).orElse(note), true);
     }
 }

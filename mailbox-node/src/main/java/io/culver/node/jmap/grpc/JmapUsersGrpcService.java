@@ -200,8 +200,10 @@ public final class JmapUsersGrpcService extends JmapUsersGrpc.JmapUsersImplBase 
         if (request.getNote().getIsOn() && !sender.rights().maySend(login)) {
             throw new MailException(MailError.PERMISSION_DENIED, "This password may not send");
         }
-        vacations.write(sender.rights().entry(login), JmapUserCodec.decode(request.getNote()));
-        Unary.answer(response, JmapUserCodec.encode(vacations.read(login.account())));
+        var stored =
+                vacations.write(
+                        sender.rights().entry(login), JmapUserCodec.decode(request.getNote()));
+        Unary.answer(response, JmapUserCodec.encode(stored));
     }
 
     @Override
