@@ -127,7 +127,10 @@ final class AccountScenes {
                 Scene.of("console: console lock-out {account:$ada, token:$console}")
                         .leaving("row console/"),
                 Scene.of("account login-link {account:$ada}").with(EACH_TIME),
-                new Scene("console sso-end", SignOn::logIn).with(EACH_TIME, Scene.Trait.SIGN_ON),
+                // The verified user is linked to the account before the login is stored.
+                new Scene("console sso-end", SignOn::logIn)
+                        .with(EACH_TIME, Scene.Trait.SIGN_ON)
+                        .gradually("row journal-oidc"),
                 // A link is used up before its login is stored: it must never work twice.
                 Scene.of("nobody: console link {key:$key}")
                         .after("account login-link {account:$ada}")

@@ -44,8 +44,10 @@ final class ClusterScenes {
                 Scene.of("receiver renew {name:'hook'}")
                         .after("receiver add {name:'hook', address:'http://127.0.0.1:9/'}")
                         .with(EACH_TIME, UNSEEN),
+                // The directory decides on the kept alias; the row is an index.
                 Scene.of("account rename {account:$ada, newName:$king, keep:true}")
-                        .after("receiver add {name:'panel', kinds:['account']}"),
+                        .after("receiver add {name:'panel', kinds:['account']}")
+                        .gradually("row journal-aliases"),
                 Scene.of("event confirm {name:'panel', domain:'a.example', receipts:[$receipt]}")
                         .after(RECEIVER)
                         .after(ClusterScenes::deliver),
