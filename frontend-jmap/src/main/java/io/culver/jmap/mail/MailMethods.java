@@ -11,9 +11,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.ThreadId;
-import io.culver.model.email.EmailFilter;
 import io.culver.model.email.EmailLimits;
-import io.culver.model.email.EmailQuery;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.ObjectChanges;
 import io.culver.model.email.ObjectIds;
@@ -22,7 +20,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -76,8 +73,7 @@ public final class MailMethods {
     private static JsonNode emails(MailCall call) {
         call.arguments().allow(MailCall.GET + " " + EmailProperties.ARGUMENTS);
         var properties = new EmailProperties(call.arguments(), true, call.room());
-        List<EmailRow> rows =
-                call.ids().map(call::rows).orElseGet(() -> rows(call, all(call, false)));
+        List<EmailRow> rows = call.ids().map(call::rows).orElseGet(() -> allRows(call));
         return call.got(call.read(rows, properties.needsWholeHeader()).map(properties::of));
     }
 
@@ -109,23 +105,35 @@ public final class MailMethods {
         return rows;
     }
 
-    private static List<EmailId> all(MailCall call, boolean collapsesThreads) {
-        var everything = new EmailFilter.Group(EmailFilter.Operator.AND, List.of());
-        var query = new EmailQuery(everything, List.of(), collapsesThreads);
-        // One more than the limit, so that too many are refused instead of being cut off.
-        var window = new EmailQuery.Window(Optional.empty(), 0, EmailLimits.OBJECTS + 1);
-        return MailCall.bounded(call.account().query(query, window).ids());
+    private static List<EmailRow> allRows(MailCall call) {
+        return AllEmails.read(
+                call.account(), /* collapsesThreads= */ false, ids -> rows(call, ids));
     }
 
     /** RFC 8621 §3 */
     private static JsonNode threads(MailCall call) {
         call.arguments().allow(MailCall.GET);
         Set<String> wanted = call.properties("id emailIds");
-        List<ThreadId> ids =
-                call.ids()
-                        .map(given -> given.stream().flatMap(it -> ObjectIds.thread(it).stream()))
-                        .orElseGet(() -> rows(call, all(call, true)).stream().map(EmailRow::thread))
-                        .toList();
+        Map<ThreadId, List<EmailRow>> threads =
+                call.ids().map(ids -> namedThreads(call, ids)).orElseGet(() -> allThreads(call));
+        return call.got(
+                threads.entrySet().stream()
+                        .map(entry -> thread(entry.getKey(), entry.getValue()).retain(wanted)));
+    }
+
+    private static Map<ThreadId, List<EmailRow>> namedThreads(MailCall call, List<String> ids) {
+        return readThreads(
+                call, ids.stream().flatMap(it -> ObjectIds.thread(it).stream()).toList());
+    }
+
+    private static Map<ThreadId, List<EmailRow>> allThreads(MailCall call) {
+        return AllEmails.read(
+                call.account(),
+                /* collapsesThreads= */ true,
+                ids -> readThreads(call, rows(call, ids).stream().map(EmailRow::thread).toList()));
+    }
+
+    private static Map<ThreadId, List<EmailRow>> readThreads(MailCall call, List<ThreadId> ids) {
         Map<ThreadId, List<EmailRow>> threads = new HashMap<>();
         call.account()
                 .threads(
@@ -134,9 +142,7 @@ public final class MailMethods {
                             call.room().take(128);
                             threads.computeIfAbsent(row.thread(), _ -> new ArrayList<>()).add(row);
                         });
-        return call.got(
-                threads.entrySet().stream()
-                        .map(entry -> thread(entry.getKey(), entry.getValue()).retain(wanted)));
+        return threads;
     }
 
     private static ObjectNode thread(ThreadId id, List<EmailRow> emails) {
