@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  */
 final class Priority {
     private static final String FIRST = "-2";
+    private static final String URGENT = "-10";
     private static final String USUAL = "0";
     private static final int ROUNDS = 10;
 
@@ -25,6 +26,14 @@ final class Priority {
     /** Gives the process precedence. Threads that it starts later inherit the priority. */
     static void first(long process) throws IOException, InterruptedException {
         set(FIRST, process);
+    }
+
+    /**
+     * As {@link #first}, for a start that is a minute's work, most of it on one thread. With less
+     * precedence, that thread gets a seventh of a core on a small machine.
+     */
+    static void urgent(long process) throws IOException, InterruptedException {
+        set(URGENT, process);
     }
 
     /** Returns the process and all its threads to the normal priority. */

@@ -77,10 +77,10 @@ final class ProcessKills {
         }
     }
 
-    /** Starts a node with precedence over the storm's other processes. */
+    /** Starts a killed node, which must replay a commit log that grows with the storm. */
     private static void restartFirst(CassandraProcess node)
             throws IOException, InterruptedException {
-        Priority.first(node.launch());
+        Priority.urgent(node.launch());
         Priority.usual(node.await());
     }
 
