@@ -49,6 +49,13 @@ class SimulationTest {
         simulate(84, 1);
     }
 
+    /** In this seed, an undelete brings back mail of which a restored folder has duplicates. */
+    @Test
+    @Tag("slow")
+    void aDuplicateInARestoredFolderDoesNotHideTheLossOfItsOriginal() {
+        simulate(146_158_920, 1);
+    }
+
     private static void simulate(long first, int seeds) {
         var statistics = new RunStatistics();
         for (long seed = first; seed < first + seeds; seed++) {

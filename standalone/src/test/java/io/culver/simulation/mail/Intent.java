@@ -6,8 +6,16 @@ import java.util.Set;
 
 /** A change that a client requests, in terms of IMAP. */
 public sealed interface Intent {
-    /** A message with unique content. */
-    record Mail(String canary, Set<String> flags) {
+    /**
+     * A message with unique content.
+     *
+     * @param original the email id that a restored message had; empty for new mail
+     */
+    record Mail(String canary, Set<String> flags, OptionalLong original) {
+        Mail(String canary, Set<String> flags) {
+            this(canary, flags, OptionalLong.empty());
+        }
+
         String text() {
             return "Subject: "
                     + canary

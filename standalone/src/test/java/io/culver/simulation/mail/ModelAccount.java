@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** A naive implementation of an account, to compare the real one with. */
@@ -28,9 +29,16 @@ public final class ModelAccount {
         this.quota = quota;
     }
 
-    record Message(String canary, int size, Set<String> flags, long born, long modSeq) {
+    /**
+     * @param email its email id, which its copies share; 0 until {@link #identify}
+     */
+    record Message(String canary, long email, int size, Set<String> flags, long born, long modSeq) {
         Message with(Set<String> other, long seq) {
-            return new Message(canary, size, other, born, seq);
+            return new Message(canary, email, size, other, born, seq);
+        }
+
+        Message withEmail(long id) {
+            return new Message(canary, id, size, flags, born, modSeq);
         }
     }
 
@@ -192,10 +200,28 @@ public final class ModelAccount {
         }
         long first = box.uidNext;
         for (Intent.Mail it : intent.messages()) {
-            box.add(new Message(it.canary(), it.text().length(), it.flags(), seq, seq), seq);
+            box.add(new Message(it.canary(), 0, it.text().length(), it.flags(), seq, seq), seq);
         }
         List<Long> uids = LongStream.range(first, box.uidNext).boxed().toList();
         return new ModelResult(ModelResult.Kind.CHANGED, box.id, uids, List.of(), List.of());
+    }
+
+    /** Gives the messages that were just appended to a mailbox the ids that the server chose. */
+    void identify(String mailbox, List<Long> emails) {
+        Box box = Objects.requireNonNull(boxes.get(mailbox));
+        long uid = box.uidNext - emails.size();
+        for (long email : emails) {
+            box.messages.computeIfPresent(uid++, (_, it) -> it.withEmail(email));
+        }
+    }
+
+    /** The email ids in all mailboxes but a folder and its subfolders. */
+    Set<Long> emailsOutside(String folder) {
+        return boxes.entrySet().stream()
+                .filter(it -> !(it.getKey() + "/").startsWith(folder + "/"))
+                .flatMap(it -> it.getValue().messages.values().stream())
+                .map(Message::email)
+                .collect(Collectors.toSet());
     }
 
     private static long octets(List<Intent.Mail> messages) {
@@ -315,16 +341,14 @@ public final class ModelAccount {
 
     /**
      * The changes that restore, in their last state, the messages that were deleted since a change
-     * and of which no copy exists.
+     * and of which no copy exists. A duplicate in a restored folder is another email, and no copy.
      */
     List<Intent> undeleted(long since, String into) {
-        Set<String> present = new TreeSet<>();
-        boxes.values()
-                .forEach(box -> box.messages.values().forEach(it -> present.add(it.canary())));
-        Map<String, Message> gone = new LinkedHashMap<>();
+        Set<Long> present = emailsOutside(into);
+        Map<Long, Message> gone = new LinkedHashMap<>();
         departures.stream()
-                .filter(it -> it.seq > since && !present.contains(it.message.canary()))
-                .forEach(it -> gone.put(it.message.canary(), it.message));
+                .filter(it -> it.seq > since && !present.contains(it.message.email()))
+                .forEach(it -> gone.put(it.message.email(), it.message));
         List<Intent> intents = new ArrayList<>();
         append(into, gone.values(), Set.of("\\Deleted"))
                 .ifPresent(it -> {
@@ -340,7 +364,7 @@ public final class ModelAccount {
         for (Message it : messages) {
             Set<String> flags = new TreeSet<>(it.flags());
             flags.removeAll(without);
-            appended.add(new Intent.Mail(it.canary(), flags));
+            appended.add(new Intent.Mail(it.canary(), flags, OptionalLong.of(it.email())));
         }
         return appended.isEmpty()
                 ? Optional.empty()
@@ -370,7 +394,7 @@ public final class ModelAccount {
         for (long uid : uids) {
             Message it = Objects.requireNonNull(source.messages.get(uid));
             copies.add(target.uidNext);
-            target.add(new Message(it.canary(), it.size(), it.flags(), seq, seq), seq);
+            target.add(new Message(it.canary(), it.email(), it.size(), it.flags(), seq, seq), seq);
         }
         return copies;
     }

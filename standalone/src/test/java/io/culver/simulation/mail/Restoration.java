@@ -2,6 +2,7 @@ package io.culver.simulation.mail;
 
 import io.culver.model.OpId;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -18,16 +19,23 @@ public final class Restoration {
 
     final Set<OpId> ids = new HashSet<>();
 
-    private final String what;
+    private final String folder;
     private final long invokedAt;
     private final Function<ModelAccount, List<Intent>> plan;
     private final Deque<Operation> steps = new ArrayDeque<>();
+
+    /** The email ids outside the new folder, in each state while the operation ran. */
+    private final List<Set<Long>> emailsOutside = new ArrayList<>();
+
     private boolean isOk;
     private long endedAt = Long.MAX_VALUE;
 
     Restoration(
-            String what, long invokedAt, long planned, Function<ModelAccount, List<Intent>> plan) {
-        this.what = what;
+            String folder,
+            long invokedAt,
+            long planned,
+            Function<ModelAccount, List<Intent>> plan) {
+        this.folder = folder;
         this.invokedAt = invokedAt;
         this.planned = planned;
         this.plan = plan;
@@ -59,10 +67,26 @@ public final class Restoration {
 
     void plan(ModelAccount model) {
         for (Intent intent : plan.apply(model)) {
-            Operation step = new Operation(what, intent, invokedAt);
+            Operation step = new Operation(folder, intent, invokedAt);
             step.endedAt = endedAt;
             steps.add(step);
         }
+    }
+
+    /** Notes the state after a change. */
+    void observe(long seq, ModelAccount model) {
+        if (invokedAt <= seq && seq <= endedAt) {
+            emailsOutside.add(model.emailsOutside(folder));
+        }
+    }
+
+    /**
+     * Whether a message may come back with this email id. It gets a new one if the account still
+     * has it, which clients can change between the operation's read and its write.
+     */
+    boolean mayRestoreAs(long original, long email) {
+        boolean isDuplicate = email != original;
+        return emailsOutside.stream().anyMatch(it -> it.contains(original) == isDuplicate);
     }
 
     /** The next expected change; empty after the last one. */

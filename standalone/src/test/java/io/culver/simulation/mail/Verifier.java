@@ -22,8 +22,8 @@ import java.util.stream.LongStream;
 
 /**
  * Compares what clients observed with a naive model, which executes their intents in the order of
- * the log. From the log, the model receives only operation ids, and the messages that a conditional
- * STORE skipped: it cannot predict which ones are skipped, but verifies that they may be.
+ * the log. From the log, the model receives only operation ids, email ids, and the messages that a
+ * conditional STORE skipped. It cannot predict the last two, but verifies that they are allowed.
  */
 public final class Verifier {
     private static final Pattern CODE = Pattern.compile("\\[(\\S+)([^\\]]*)\\]");
@@ -204,6 +204,8 @@ public final class Verifier {
             violated(
                     "change %s should not exist, expected %s: %s"
                             .formatted(seq, expected.kind(), operation));
+        } else if (operation.intent instanceof Intent.Append append) {
+            identify(append, entry, seq);
         }
         if (seq <= operation.invokedAt || seq > operation.endedAt) {
             violated("change %s outside the time of its request: %s".formatted(seq, operation));
@@ -212,6 +214,27 @@ public final class Verifier {
             violated("change %s although the response was NO: %s".formatted(seq, operation));
         } else if (operation.outcome == Operation.Outcome.OK) {
             compare(operation, expected);
+        }
+    }
+
+    /** Gives the model the email ids of appended messages, and checks those of restored ones. */
+    private void identify(Intent.Append append, Entry entry, long seq) {
+        List<Long> emails =
+                entry.change() instanceof Change.MessagesAppended appended
+                        ? appended.messages().stream().map(it -> it.email().value()).toList()
+                        : List.of();
+        if (emails.size() != append.messages().size()) {
+            violated("change %s does not append these messages: %s".formatted(seq, append));
+            return;
+        }
+        model.identify(append.mailbox(), emails);
+        Restoration restoration = restoring.get(entry.op());
+        for (int i = 0; restoration != null && i < emails.size(); i++) {
+            checked++;
+            Intent.Mail mail = append.messages().get(i);
+            if (!restoration.mayRestoreAs(mail.original().orElseThrow(), emails.get(i))) {
+                violated("change %s restores as email %s: %s".formatted(seq, emails.get(i), mail));
+            }
         }
     }
 
@@ -240,6 +263,7 @@ public final class Verifier {
     private void check(long seq) {
         unlogged.removeIf(it -> isPossible(it, seq));
         restorations.stream().filter(it -> it.planned == seq).forEach(it -> it.plan(model));
+        restorations.forEach(it -> it.observe(seq, model));
         possibleStates.removeIf(it -> it.from <= seq && seq <= it.to && it.check.test(model));
         for (Observation it : observations.getOrDefault(seq, List.of())) {
             checked++;
