@@ -114,9 +114,9 @@ def watch_long_work(trial, you):
     you.reads("Add 9,999 accounts")
     you.press("Add 9,999 accounts")
     you.reads("It continues if you close this page")
-    bar = "return document.querySelector('#task-progress progress').value"
-    first = you.run("document.isSame = true; " + bar)
-    wait_until(lambda: you.run(bar) > first, "the bar moves")
+    you.run("document.isSame = true")
+    first = you.progress()
+    wait_until(lambda: you.progress() > first, "the bar moves")
     true(you.run("return document.isSame"), "the bar moves without a new page")
     you.reload()
     you.reads("of 10,000")

@@ -69,10 +69,15 @@ class Visitor(Browser):
     def text(self):
         return self.run("return document.body.innerText").replace("\xa0", " ")
 
+    def progress(self):
+        """How much the task of this page has done, or 0 if the page shows no running task."""
+        return self.run("return document.querySelector('#task-progress progress')?.value ?? 0")
+
     def reads(self, *texts):
-        """Waits until the page has these texts."""
+        """Waits until the page has these texts. A task may take any time, but its bar must not stand still."""
         try:
-            wait_until(lambda: all(text in shown for shown in [self.text()] for text in texts), f"the page says {texts}")
+            while not self._says(texts):
+                self._await_texts_or_progress(texts)
         except Failure as missed:
             raise Failure(f"{missed}; {self.address()} says: {self.text()[-600:]}") from None
 
@@ -178,6 +183,14 @@ class Visitor(Browser):
         self._screen(PHONE, "dark")
         yield
         self._screen(DESKTOP, "light")
+
+    def _says(self, texts):
+        shown = self.text()
+        return all(text in shown for text in texts)
+
+    def _await_texts_or_progress(self, texts):
+        done = self.progress()
+        wait_until(lambda: self._says(texts) or self.progress() > done, f"the page says {texts}")
 
     def _screen(self, width, theme):
         self.devtools("Emulation.setDeviceMetricsOverride", width=width, height=700, deviceScaleFactor=1, mobile=False)
