@@ -18,7 +18,7 @@ import javax.net.ssl.X509TrustManager;
  */
 record ProcessCertificate(CertifiedKey pair, ProcessName name, X509TrustManager authorities) {
     /** How TLS 1.3 describes its key exchange to a {@link X509TrustManager}. */
-    private static final String ANY_KEY_EXCHANGE = "UNKNOWN";
+    static final String ANY_KEY_EXCHANGE = "UNKNOWN";
 
     /**
      * Reads the files, and checks that other processes will accept the certificate.

@@ -13,6 +13,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AsciiString;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,10 +30,12 @@ final class ServerNegotiator implements ProtocolNegotiator {
 
     private final ProtocolNegotiator tls;
     private final ProtocolNegotiator plaintext = InternalProtocolNegotiators.serverPlaintext();
+    private final Supplier<TrustWatch> watches;
     private final boolean acceptsPlaintext;
 
-    ServerNegotiator(SslContext tls, boolean acceptsPlaintext) {
+    ServerNegotiator(SslContext tls, Supplier<TrustWatch> watches, boolean acceptsPlaintext) {
         this.tls = InternalProtocolNegotiators.serverTls(tls);
+        this.watches = watches;
         this.acceptsPlaintext = acceptsPlaintext;
     }
 
@@ -85,6 +88,7 @@ final class ServerNegotiator implements ProtocolNegotiator {
                 return;
             }
             if (SslHandler.isEncrypted(in, false)) {
+                connection.pipeline().addFirst(watches.get());
                 continueWith(tls, connection);
                 var _ =
                         connection
@@ -113,7 +117,7 @@ final class ServerNegotiator implements ProtocolNegotiator {
     }
 
     /** The deepest cause: the outer ones say only that the handshake failed. */
-    private static String text(Throwable failure) {
+    static String text(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();

@@ -4,8 +4,8 @@ import io.culver.proto.trust.ProcessRole;
 import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.InternalNettyChannelCredentials;
 import io.grpc.netty.InternalNettyServerCredentials;
-import io.grpc.netty.NettySslContextChannelCredentials;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Mutual TLS between the processes of a cluster. The files are read again when they change; if new
  * ones cannot be used, the previous certificate stays, and each check tries them again. Open
- * connections continue.
+ * connections continue while the {@link TrustWatch} accepts them.
  */
 public final class ServiceTls implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ServiceTls.class);
@@ -39,6 +39,7 @@ public final class ServiceTls implements AutoCloseable {
 
     private final ServiceFiles files;
     private final ProcessRole role;
+    private final Duration interval;
     private final Clock clock;
     private final AdvancedTlsX509KeyManager key = new AdvancedTlsX509KeyManager();
     private final ScheduledExecutorService timer =
@@ -57,7 +58,7 @@ public final class ServiceTls implements AutoCloseable {
      * Reads the files.
      *
      * @param role of this process
-     * @param interval between two checks of the files
+     * @param interval between two checks of the files, and of each open connection
      * @throws IOException if the files cannot be used; its message says why
      */
     public ServiceTls(
@@ -69,6 +70,7 @@ public final class ServiceTls implements AutoCloseable {
             throws IOException {
         this.files = files;
         this.role = role;
+        this.interval = interval;
         this.clock = clock;
         this.version = files.version(); // before reading: later changes are noticed
         this.current = ProcessCertificate.read(files, role, clock.instant());
@@ -140,19 +142,21 @@ public final class ServiceTls implements AutoCloseable {
      * @param acceptsPlaintext whether callers may also do without TLS
      */
     public ServerCredentials server(boolean acceptsPlaintext) {
+        ProcessTrust trust = trust(EnumSet.allOf(ProcessRole.class));
         SslContextBuilder builder =
-                SslContextBuilder.forServer(key)
-                        .clientAuth(ClientAuth.REQUIRE)
-                        .trustManager(trust(EnumSet.allOf(ProcessRole.class)));
+                SslContextBuilder.forServer(key).clientAuth(ClientAuth.REQUIRE).trustManager(trust);
         return InternalNettyServerCredentials.create(
-                new ServerNegotiator(build(builder), acceptsPlaintext));
+                new ServerNegotiator(
+                        build(builder), () -> new TrustWatch(trust, interval), acceptsPlaintext));
     }
 
     /** For calls to processes of this role. */
     public ChannelCredentials channel(ProcessRole service) {
+        ProcessTrust trust = trust(Set.of(service));
         SslContextBuilder builder =
-                SslContextBuilder.forClient().keyManager(key).trustManager(trust(Set.of(service)));
-        return NettySslContextChannelCredentials.create(build(builder));
+                SslContextBuilder.forClient().keyManager(key).trustManager(trust);
+        return InternalNettyChannelCredentials.create(
+                new ClientNegotiators(build(builder), () -> new TrustWatch(trust, interval)));
     }
 
     private ProcessTrust trust(Set<ProcessRole> roles) {
