@@ -82,6 +82,8 @@ public final class RestoreCommand implements Callable<Integer> {
             out.println("damaged accounts: " + result.damaged());
         }
         out.println(
+                "passwords, shares and accounts that were revoked after the backup work again: keep users away until you have revoked them once more");
+        out.println(
                 "start a mailbox node, and run 'culver account verify --all --content' and 'culver cluster adopt'");
         BackupExpiry.read(directory)
                 .ifPresent(it ->
