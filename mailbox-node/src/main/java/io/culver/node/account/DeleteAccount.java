@@ -116,8 +116,8 @@ public record DeleteAccount(
                 .reduce((some, next) -> some + ", " + next);
     }
 
-    private static String hint(String ids) {
-        return "deleted accounts with this name still have their mail: run 'site erase' with the ids "
-                + ids;
+    private String hint(String ids) {
+        return "deleted accounts with this name still have their mail: run 'site erase %s --id ID' with the ids %s"
+                .formatted(account, ids);
     }
 }
