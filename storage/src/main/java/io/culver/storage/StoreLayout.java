@@ -5,9 +5,11 @@ import java.util.List;
 /**
  * What kind of store a process uses, and its nodes as far as the process knows them.
  *
+ * @param id tells this store from all others, also from its restored backups; operators read it.
+ *     Stores in memory all have the same, as they have no mail to keep.
  * @param nodes empty for a store in this process
  */
-public record StoreLayout(Kind kind, List<Node> nodes) {
+public record StoreLayout(Kind kind, String id, List<Node> nodes) {
     public enum Kind {
         MEMORY,
         EMBEDDED,

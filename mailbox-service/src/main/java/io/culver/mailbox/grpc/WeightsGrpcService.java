@@ -13,6 +13,8 @@ import io.culver.proto.mailbox.v1.LeaveRequest;
 import io.culver.proto.mailbox.v1.LeaveResponse;
 import io.culver.proto.mailbox.v1.ListMovingRequest;
 import io.culver.proto.mailbox.v1.ListMovingResponse;
+import io.culver.proto.mailbox.v1.NameStoreRequest;
+import io.culver.proto.mailbox.v1.NameStoreResponse;
 import io.culver.proto.mailbox.v1.NodeWeight;
 import io.culver.proto.mailbox.v1.PreloadRequest;
 import io.culver.proto.mailbox.v1.PreloadResponse;
@@ -48,9 +50,12 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
     private final OwnWeight weight;
     private final AccountsInUse accounts;
     private final Ring ring;
+    private final SameStore store;
     private final long started = System.nanoTime();
 
-    public WeightsGrpcService(OwnWeight weight, AccountsInUse accounts, Ring ring, Roster roster) {
+    public WeightsGrpcService(
+            OwnWeight weight, AccountsInUse accounts, Ring ring, Roster roster, SameStore store) {
+        this.store = store;
         this.roster = roster;
         this.weight = weight;
         this.accounts = accounts;
@@ -143,6 +148,11 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
                 .getOrDefault(node, List.of())
                 .forEach(it -> answer.addAccountIds(IdCodec.encode(it)));
         Unary.answer(response, answer.build());
+    }
+
+    @Override
+    public void nameStore(NameStoreRequest request, StreamObserver<NameStoreResponse> response) {
+        Unary.answer(response, store.answer());
     }
 
     private static Weight joining(int percent) {

@@ -24,7 +24,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Sweeping    | any     | mailbox       | TakesSlices Sweep ResumeReceivers
             culver.mailbox.v1.AccountJobs | any     | mailbox       | RunJob
             culver.mailbox.v1.Weights     | any     | frontend-imap frontend-http lmtp mailbox search | Follow Leave
-            culver.mailbox.v1.Weights     | any     | mailbox       | ListMoving Preload
+            culver.mailbox.v1.Weights     | any     | mailbox       | ListMoving NameStore Preload
             culver.mailbox.v1.Admission   | any     | frontend-imap | BeginAttempt EndAttempt
             culver.mailbox.v1.Admission   | any     | frontend-imap | JudgeStranger AddStranger
             culver.mailbox.v1.Admission   | any     | mailbox       | ListHeld Release

@@ -7,6 +7,7 @@ import io.culver.lmtp.relay.SmtpSubmission;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.PeerNodes;
+import io.culver.mailbox.grpc.SameStore;
 import io.culver.mailbox.grpc.SearchServiceClient;
 import io.culver.mailbox.handover.Roster;
 import io.culver.mailbox.peer.Peers;
@@ -88,11 +89,19 @@ final class MailboxRole {
                         own -> open(new SearchServiceClient(search), peers, around.apply(own)));
         MailboxNode node = started.node();
         new SitePort(process).listen(node);
+        var store = new SameStore(nodes, node.core().mail().store().layout().get().id());
         var membership =
                 new Membership(
-                        times, node.core().accountsInUse(), nodes, peers, roster, process.meters());
+                        times,
+                        node.core().accountsInUse(),
+                        nodes,
+                        peers,
+                        roster,
+                        store,
+                        process.meters());
 
         process.warmUp();
+        closers.add(StoreGuard.start(store));
         Server server =
                 GrpcServers.network(
                         address,

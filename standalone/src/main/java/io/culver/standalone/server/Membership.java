@@ -2,6 +2,7 @@ package io.culver.standalone.server;
 
 import io.culver.mailbox.grpc.PeerNodes;
 import io.culver.mailbox.grpc.PeerWeights;
+import io.culver.mailbox.grpc.SameStore;
 import io.culver.mailbox.grpc.WeightsGrpcService;
 import io.culver.mailbox.handover.AccountsInUse;
 import io.culver.mailbox.handover.Handover;
@@ -28,10 +29,11 @@ final class Membership {
             Nodes nodes,
             PeerNodes peers,
             Roster roster,
+            SameStore store,
             MeterRegistry meters) {
         this.times = times;
         handover = new Handover(weight, accounts, new PeerWeights(nodes, peers::ownName));
-        service = new WeightsGrpcService(weight, accounts, nodes.ring(), roster);
+        service = new WeightsGrpcService(weight, accounts, nodes.ring(), roster, store);
         Gauge.builder("culver_node_weight", weight, it -> it.current().fraction()).register(meters);
     }
 

@@ -11,6 +11,7 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.PeerNodes;
+import io.culver.mailbox.grpc.SameStore;
 import io.culver.mailbox.grpc.SearchServiceClient;
 import io.culver.mailbox.handover.Roster;
 import io.culver.mailbox.store.Store;
@@ -270,6 +271,7 @@ class MembershipTest {
                         nodes,
                         peers,
                         new Roster("", Clock.systemUTC()),
+                        new SameStore(nodes, store.layout().get().id()),
                         meters);
         InetSocketAddress address = Addresses.parse("node", name);
         var services = hasWeights ? membership.beside(service.services()) : service.services();

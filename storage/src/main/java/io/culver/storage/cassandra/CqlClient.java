@@ -50,6 +50,11 @@ public final class CqlClient implements AutoCloseable {
     /** Time between warnings during an outage, which affects thousands of statements. */
     private static final Duration BETWEEN_WARNINGS = Duration.ofSeconds(5);
 
+    private static final String LOG_TABLE =
+            """
+            SELECT id FROM system_schema.tables WHERE keyspace_name = ? AND table_name = 'account_log'
+            """;
+
     private static final Logger log = LoggerFactory.getLogger(CqlClient.class);
 
     private final AtomicLong warned =
@@ -104,12 +109,23 @@ public final class CqlClient implements AutoCloseable {
     }
 
     /** The nodes of all datacenters, as the driver knows them. Sends nothing. */
-    public StoreLayout layout() {
+    public StoreLayout layout(String storeId) {
         return new StoreLayout(
                 StoreLayout.Kind.CASSANDRA,
+                storeId,
                 session.getMetadata().getNodes().values().stream()
                         .map(CqlClient::describe)
                         .toList());
+    }
+
+    /**
+     * The keyspace, with the id of one of its tables. Cassandra gives each new table a new id, so a
+     * keyspace of the same name differs, too.
+     */
+    public String readStoreId() {
+        String keyspace = session.getKeyspace().orElseThrow().asInternal();
+        Row table = Objects.requireNonNull(session.execute(LOG_TABLE, keyspace).one(), LOG_TABLE);
+        return "the keyspace %s (%s)".formatted(keyspace, table.getUuid("id"));
     }
 
     private static StoreLayout.Node describe(Node node) {

@@ -51,6 +51,7 @@ public final class CassandraStore {
         Predicate<DataSize> isBesideMeta =
                 size -> joinsSmallMessages && size.octets() <= SMALL_OCTETS;
         var blobs = new CassandraBlobStore(new BlobChunkTable(client), metas, isBesideMeta, true);
+        String id = client.readStoreId();
         return new Store(
                 new CassandraAccountLog(new AccountLogTable(client), () -> loadedRows(client)),
                 new CassandraSnapshotStore(new AccountObjectTable(client)),
@@ -65,7 +66,7 @@ public final class CassandraStore {
                 CassandraAccountStore.on(client),
                 StoreBackup.NONE,
                 LostChanges.NONE,
-                client::layout,
+                () -> client.layout(id),
                 client::close);
     }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /** A store in a local directory, for one process at a time. */
 public final class EmbeddedStore {
@@ -28,6 +29,8 @@ public final class EmbeddedStore {
         Database database = recovery.open(config);
         var blobs = new EmbeddedBlobStore(database);
         var marks = new FormatMarks(config.directory(), database);
+        // No other process can share the store, so its id need not outlast this one.
+        String id = "an embedded store (%s)".formatted(UUID.randomUUID());
         return new Store(
                 new EmbeddedAccountLog(database),
                 new EmbeddedSnapshotStore(database),
@@ -42,7 +45,7 @@ public final class EmbeddedStore {
                 EmbeddedAccountStore.in(database),
                 new EmbeddedBackup(database, marks),
                 recovery,
-                () -> new StoreLayout(StoreLayout.Kind.EMBEDDED, List.of()),
+                () -> new StoreLayout(StoreLayout.Kind.EMBEDDED, id, List.of()),
                 database::close);
     }
 

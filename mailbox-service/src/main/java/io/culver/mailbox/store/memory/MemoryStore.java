@@ -27,7 +27,7 @@ public final class MemoryStore {
                 MemoryAccountStore.open(),
                 StoreBackup.NONE,
                 LostChanges.NONE,
-                () -> new StoreLayout(StoreLayout.Kind.MEMORY, List.of()),
+                () -> new StoreLayout(StoreLayout.Kind.MEMORY, "a store in memory", List.of()),
                 () -> {});
     }
 }

@@ -1,0 +1,125 @@
+package io.culver.mailbox.grpc;
+
+import io.culver.proto.mailbox.v1.NameStoreRequest;
+import io.culver.proto.mailbox.v1.NameStoreResponse;
+import io.culver.proto.mailbox.v1.WeightsGrpc;
+import io.culver.proto.routing.Nodes;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Checks that the other mailbox nodes use this node's store. Otherwise they would spread the
+ * delivered mail over two stores, for example if one node keeps the old keyspace after a restore.
+ * Of two nodes that differ, the younger one must go.
+ */
+public final class SameStore {
+    private static final Duration ANSWER = Duration.ofSeconds(3);
+    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(5);
+
+    private final Nodes nodes;
+    private final String store;
+    private final long started = System.nanoTime();
+    private final Semaphore changes = new Semaphore(0);
+
+    /** The ready nodes that have answered since they became ready. */
+    private final Set<String> checked = ConcurrentHashMap.newKeySet();
+
+    /**
+     * Asks no node yet.
+     *
+     * @param store the id of this node's store
+     */
+    public SameStore(Nodes nodes, String store) {
+        this.nodes = nodes;
+        this.store = store;
+        nodes.ring().listen(this::nodesChanged);
+    }
+
+    private void nodesChanged() {
+        checked.retainAll(nodes.ring().ready());
+        changes.release();
+    }
+
+    /** What this node tells the others. */
+    NameStoreResponse answer() {
+        return NameStoreResponse.newBuilder().setStore(store).setAgeMillis(ageMillis()).build();
+    }
+
+    private long ageMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - started);
+    }
+
+    /** Why this node must not begin to serve, if a node that serves has another store. */
+    public Optional<String> conflictAtStart() throws InterruptedException {
+        return conflict(0);
+    }
+
+    /**
+     * Returns why this node must stop, once it reaches an older node with another store. Nodes that
+     * start together, or that are cut off from each other, find each other only later.
+     */
+    public String awaitConflict() throws InterruptedException {
+        while (true) {
+            // The age is taken before the calls, so two nodes never both count as the older one.
+            Optional<String> conflict = conflict(ageMillis());
+            if (conflict.isPresent()) {
+                return conflict.get();
+            }
+            var _ = changes.tryAcquire(BETWEEN_TRIES.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = changes.drainPermits();
+        }
+    }
+
+    private Optional<String> conflict(long ownAgeMillis) throws InterruptedException {
+        Map<String, Future<NameStoreResponse>> calls = new HashMap<>();
+        for (String node : nodes.ring().ready()) {
+            if (checked.add(node)) {
+                calls.put(node, ask(node));
+            }
+        }
+        for (Map.Entry<String, Future<NameStoreResponse>> call : calls.entrySet()) {
+            Optional<String> conflict =
+                    answerOf(call.getKey(), call.getValue())
+                            .filter(it -> !it.getStore().equals(store))
+                            .filter(it -> it.getAgeMillis() >= ownAgeMillis)
+                            .map(it -> describe(call.getKey(), it.getStore()));
+            if (conflict.isPresent()) {
+                return conflict;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Future<NameStoreResponse> ask(String node) {
+        return WeightsGrpc.newFutureStub(nodes.at(node))
+                .withDeadlineAfter(ANSWER)
+                .nameStore(NameStoreRequest.getDefaultInstance());
+    }
+
+    /** A node that fails to answer is asked again, unless it is too old to know the question. */
+    private Optional<NameStoreResponse> answerOf(String node, Future<NameStoreResponse> call)
+            throws InterruptedException {
+        try {
+            return Optional.of(call.get());
+        } catch (ExecutionException failure) {
+            if (Status.fromThrowable(failure).getCode() != Status.Code.UNIMPLEMENTED) {
+                checked.remove(node);
+            }
+            return Optional.empty();
+        }
+    }
+
+    private String describe(String node, String theirs) {
+        return "mailbox node %s uses another store: it has %s, and this node has %s; give all nodes of culver.mailbox.target the same Cassandra and keyspace"
+                .formatted(node, theirs, store);
+    }
+}
