@@ -37,7 +37,7 @@ final class StoreGuard {
             String conflict = store.awaitConflict();
             log.atError()
                     .addKeyValue("reason", conflict)
-                    .log("Node stops, as the nodes use different stores; each may have new mail");
+                    .log("Node stops, as the nodes use different stores");
             Runtime.getRuntime().halt(1);
         } catch (InterruptedException _) {
             // The node is stopping.
