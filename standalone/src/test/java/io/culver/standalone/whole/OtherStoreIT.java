@@ -52,8 +52,8 @@ class OtherStoreIT {
     }
 
     private void assertNamesBothStores(String said) {
-        String other = "127.0.0.1:%s uses another store: it has the keyspace restored (";
-        assertTrue(said.contains(other.formatted(first)), said);
+        String other = first + " uses another store: it has the keyspace restored (";
+        assertTrue(said.contains(other), said);
         assertTrue(said.contains("this node has the keyspace former ("), said);
     }
 
