@@ -40,6 +40,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -72,8 +73,10 @@ final class MailboxRole {
         var services = new ServiceNodes(process, trust);
         NamedNodes search = SearchServiceClient.named(services.search(), process.clock());
         HandoverSettings times = settings.handover();
+        // Created before the channel, so closed after it: the channel reports its nodes to the end.
+        Executor peerThreads = process.threads();
         Nodes nodes = services.mailbox();
-        var peers = new PeerNodes(nodes, it -> Addresses.isHere(it, address), process.threads());
+        var peers = new PeerNodes(nodes, it -> Addresses.isHere(it, address), peerThreads);
         var roster = new Roster(process.introduction().instance(), process.clock());
         var sensors =
                 new Sensors(

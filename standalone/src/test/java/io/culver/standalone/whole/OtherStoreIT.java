@@ -29,6 +29,7 @@ class OtherStoreIT {
                     assertThrows(IllegalStateException.class, () -> stale.startMailbox(second))
                             .toString();
             assertNamesBothStores(said);
+            assertFalse(said.contains("RejectedExecutionException"), said);
 
             try (CulverProcess mended = on("restored").startMailbox(second)) {
                 assertFalse(mended.output().contains("another store"), mended::output);
