@@ -39,5 +39,7 @@
   <logger name="io.micronaut.http.server.netty.NettyHttpServer" level="OFF"/>
   <!-- It warns on machines that have only loopback, though random ids of connections are as good. -->
   <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
+  <!-- It logs an error if a Cassandra session has closed before the driver begins to listen for failures of the closing. -->
+  <logger name="io.netty.util.concurrent.DefaultPromise.rejectedExecution" level="OFF"/>
   <logger name="io.culver" level="${CULVER_LOG_LEVEL:-INFO}"/>
 </configuration>
