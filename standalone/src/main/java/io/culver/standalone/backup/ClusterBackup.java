@@ -120,6 +120,7 @@ public final class ClusterBackup {
     }
 
     private void snapshot(Plan plan, NodeCommands commands) throws IOException {
+        progress.step("backing up the keyspace " + config.keyspace());
         for (int step = 1; step <= Plan.STEPS; step++) {
             int number = step;
             progress.step("snapshots, step %s of %s".formatted(step, Plan.STEPS));

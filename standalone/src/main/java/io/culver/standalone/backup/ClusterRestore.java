@@ -231,7 +231,7 @@ public final class ClusterRestore {
         public void restored(LoginName login, boolean isCut) {
             accounts++;
             cut += isCut ? 1 : 0;
-            progress.meanwhile(accounts + " accounts");
+            progress.meanwhile("accounts so far: " + accounts);
         }
 
         @Override

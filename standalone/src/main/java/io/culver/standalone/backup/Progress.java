@@ -16,6 +16,12 @@ public interface Progress {
         var sum = new AtomicLong();
         return octets ->
                 meanwhile(
-                        "%s: %s of %s MiB".formatted(what, sum.addAndGet(octets) >> 20, all >> 20));
+                        "%s: %s of %s MiB"
+                                .formatted(what, mebibytes(sum.addAndGet(octets)), mebibytes(all)));
+    }
+
+    /** Rounds up, so that a small backup does not look empty. */
+    private static long mebibytes(long octets) {
+        return Math.ceilDiv(octets, 1 << 20);
     }
 }

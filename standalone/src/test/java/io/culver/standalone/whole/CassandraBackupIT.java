@@ -212,6 +212,9 @@ class CassandraBackupIT {
         assertTrue(
                 said.contains("today is whole: it has every change acknowledged before 20"), said);
         assertTrue(said.contains("it can be restored until 20"), said);
+        assertTrue(said.contains("backing up the keyspace culver\n"), said);
+        assertFalse(said.contains(" of 0 MiB"), said);
+        assertFalse(said.contains("RejectedExecutionException"), said);
         refuses("exists already", documented(TAKE));
         said = run(documented("sh backup.sh"));
         assertTrue(said.contains("by-hand is whole"), said);
