@@ -119,7 +119,7 @@ public final class SameStore {
     }
 
     private String describe(String node, String theirs) {
-        return "mailbox node %s uses another store: it has %s, and this node has %s; give all nodes of culver.mailbox.target the same Cassandra and keyspace"
+        return "mailbox node %s uses another store: it has %s, and this node has %s; give all nodes of culver.mailbox.target the same Cassandra and keyspace. The node that keeps running can be the wrong one: see \"Nodes with different stores\" in the manual"
                 .formatted(node, theirs, store);
     }
 }

@@ -56,6 +56,7 @@ class OtherStoreIT {
         String other = first + " uses another store: it has the keyspace restored (";
         assertTrue(said.contains(other), said);
         assertTrue(said.contains("this node has the keyspace former ("), said);
+        assertTrue(said.contains("The node that keeps running can be the wrong one"), said);
     }
 
     private Cluster on(String keyspace) throws IOException {
