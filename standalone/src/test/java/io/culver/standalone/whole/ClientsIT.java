@@ -162,6 +162,8 @@ class ClientsIT {
                         "--issuer=" + provider.issuerUrl(ISSUER),
                         "--colleague=" + COLLEAGUE,
                         "--shared=Shared/" + SHARED_ACCOUNT + "/INBOX",
+                        // Even a skipped trial empties its folder, which another proof may use.
+                        "--scratch=target/clients/all",
                         client);
         runner.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process process = runner.redirectErrorStream(true).redirectOutput(log.toFile()).start();
