@@ -12,7 +12,8 @@ public enum Release {
     V0_3(0, 3),
     V0_4(0, 4),
     V0_5(0, 5),
-    V0_6(0, 6);
+    V0_6(0, 6),
+    V0_7(0, 7);
 
     private final int major;
     private final int minor;
