@@ -67,11 +67,11 @@
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <cassandra-driver.version>4.19.3</cassandra-driver.version>
+    <cassandra-driver.version>4.19.4</cassandra-driver.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <error-prone.version>2.52.0</error-prone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <grpc.version>1.83.1</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <jackson.version>2.23.0</jackson.version>
     <jsoup.version>1.24.1</jsoup.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -84,8 +84,8 @@
     <micrometer.version>1.18.0</micrometer.version>
     <micronaut.core.version>4.10.37</micronaut.core.version>
     <micronaut.version>4.10.17</micronaut.version>
-    <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <netty-tcnative.version>2.0.86.Final</netty-tcnative.version>
+    <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry-instrumentation.version>2.29.0-alpha</opentelemetry-instrumentation.version>
     <pcollections.version>5.0.0</pcollections.version>
@@ -441,7 +441,7 @@
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
-        <version>33.6.0-jre</version>
+        <version>33.7.2-jre</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

@@ -10,7 +10,7 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollIoOps;
 
 /**
- * Works around a fault of Netty 4.2.18: Netty removes a channel from epoll when the channel waits
+ * Works around a fault of Netty 4.2.22: Netty removes a channel from epoll when the channel waits
  * for no event, and cannot add it again. Without this class, a client that has closed its sending
  * side would only receive what fits into the socket's buffer.
  */
