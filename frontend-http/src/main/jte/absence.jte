@@ -1,8 +1,8 @@
 @import io.culver.http.console.frame.Failure
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
-@import io.culver.node.sieve.Absence
-@import io.culver.node.sieve.SetAbsence
+@import io.culver.node.admin.sieve.Absence
+@import io.culver.node.admin.sieve.SetAbsence
 @param Visit v
 @param Words t
 @param Absence note

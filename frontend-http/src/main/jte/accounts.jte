@@ -4,10 +4,10 @@
 @import io.culver.http.console.page.Listing
 @import io.culver.http.console.page.SeveralAccounts
 @import io.culver.http.console.text.Words
-@import io.culver.node.account.AddAccounts
-@import io.culver.node.api.TextForms
-@import io.culver.node.listing.CountAccounts
-@import io.culver.node.listing.ListedAccount
+@import io.culver.node.admin.account.AddAccounts
+@import io.culver.node.frame.api.TextForms
+@import io.culver.node.admin.listing.CountAccounts
+@import io.culver.node.admin.listing.ListedAccount
 @param Visit v
 @param Words t
 @param AccountTable table = null

@@ -1,8 +1,8 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
 @import io.culver.model.LoginName
-@import io.culver.node.access.AddAdministrator
-@import io.culver.node.api.TextForms
+@import io.culver.node.frame.access.AddAdministrator
+@import io.culver.node.frame.api.TextForms
 @param Visit v
 @param Words t
 @param LoginName name

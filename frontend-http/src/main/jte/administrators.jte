@@ -1,10 +1,10 @@
 @import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
-@import io.culver.node.access.AddAdministrator
-@import io.culver.node.access.ListAdministrators
-@import io.culver.node.access.RemoveAdministrator
-@import io.culver.node.api.Right
+@import io.culver.node.frame.access.AddAdministrator
+@import io.culver.node.frame.access.ListAdministrators
+@import io.culver.node.frame.access.RemoveAdministrator
+@import io.culver.node.frame.api.Right
 @import java.util.List
 @param Visit v
 @param Words t

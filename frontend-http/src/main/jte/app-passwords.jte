@@ -1,9 +1,9 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
 @import io.culver.model.login.AppPassword
-@import io.culver.node.login.AddAppPassword
-@import io.culver.node.login.ListAppPasswords
-@import io.culver.node.login.RevokeAppPassword
+@import io.culver.node.admin.login.AddAppPassword
+@import io.culver.node.admin.login.ListAppPasswords
+@import io.culver.node.admin.login.RevokeAppPassword
 @import java.util.List
 @param Visit v
 @param Words t

@@ -3,7 +3,7 @@
 @import io.culver.http.console.page.Chart
 @import io.culver.http.console.page.Concern
 @import io.culver.http.console.text.Words
-@import io.culver.node.domain.Domain
+@import io.culver.node.admin.domain.Domain
 @import java.util.List
 @param Visit v
 @param Words t

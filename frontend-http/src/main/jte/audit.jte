@@ -4,7 +4,7 @@
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
 @import io.culver.model.DomainName
-@import io.culver.node.domain.ShowDomainAudit
+@import io.culver.node.admin.domain.ShowDomainAudit
 @param Visit v
 @param Words t
 @param DomainName domain

@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
-@import io.culver.node.cluster.ClusterState
-@import io.culver.node.site.SiteStatus
+@import io.culver.node.admin.cluster.ClusterState
+@import io.culver.node.feature.standby.SiteStatus
 @import java.util.List
 @import java.util.Optional
 @param Visit v

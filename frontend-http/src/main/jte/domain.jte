@@ -3,10 +3,10 @@
 @import io.culver.http.console.page.Amounts
 @import io.culver.http.console.text.Words
 @import io.culver.model.LoginName
-@import io.culver.node.domain.ChangeDomain
-@import io.culver.node.domain.RemoveDomain
-@import io.culver.node.domain.ShowDomain
-@import io.culver.node.domain.ShowDomainAudit
+@import io.culver.node.admin.domain.ChangeDomain
+@import io.culver.node.admin.domain.RemoveDomain
+@import io.culver.node.admin.domain.ShowDomain
+@import io.culver.node.admin.domain.ShowDomainAudit
 @import java.util.List
 @param Visit v
 @param Words t

@@ -2,8 +2,8 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Listing
 @import io.culver.http.console.text.Words
-@import io.culver.node.domain.AddDomain
-@import io.culver.node.domain.Domain
+@import io.culver.node.admin.domain.AddDomain
+@import io.culver.node.admin.domain.Domain
 @param Visit v
 @param Words t
 @param Listing<Domain> domains

@@ -1,10 +1,10 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
 @import io.culver.model.MailboxName
-@import io.culver.node.sieve.AddRule
-@import io.culver.node.sieve.ListRules
-@import io.culver.node.sieve.RemoveRule
-@import io.culver.node.sieve.Rule
+@import io.culver.node.admin.sieve.AddRule
+@import io.culver.node.admin.sieve.ListRules
+@import io.culver.node.admin.sieve.RemoveRule
+@import io.culver.node.admin.sieve.Rule
 @import java.util.List
 @param Visit v
 @param Words t

@@ -3,10 +3,10 @@
 @import io.culver.http.console.text.Words
 @import io.culver.model.GroupName
 @import io.culver.model.LoginName
-@import io.culver.node.group.AddToGroup
-@import io.culver.node.group.DeleteGroup
-@import io.culver.node.group.ListGroups
-@import io.culver.node.group.RemoveFromGroup
+@import io.culver.node.admin.group.AddToGroup
+@import io.culver.node.admin.group.DeleteGroup
+@import io.culver.node.admin.group.ListGroups
+@import io.culver.node.admin.group.RemoveFromGroup
 @import java.util.List
 @import java.util.Optional
 @param Visit v

@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Listing
 @import io.culver.http.console.text.Words
-@import io.culver.node.past.HistoryChange
+@import io.culver.node.feature.past.HistoryChange
 @param Visit v
 @param Words t
 @param Listing<HistoryChange> changes

@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
-@import io.culver.node.hold.ListHolds
+@import io.culver.node.feature.hold.ListHolds
 @import java.util.Optional
 @param Visit v
 @param Words t

@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Revocable
 @import io.culver.http.console.text.Words
-@import io.culver.node.login.ShowDemands
+@import io.culver.node.admin.login.ShowDemands
 @param Visit v
 @param Words t
 @param boolean keepsPassword

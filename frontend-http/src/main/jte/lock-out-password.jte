@@ -1,6 +1,6 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
-@import io.culver.node.account.SetPassword
+@import io.culver.node.admin.account.SetPassword
 @param Visit v
 @param Words t
 @param boolean hasPassword

@@ -2,8 +2,8 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.HoldsPage
 @import io.culver.http.console.text.Words
-@import io.culver.node.hold.ReleaseHold
-@import io.culver.node.hold.ShowHold
+@import io.culver.node.feature.hold.ReleaseHold
+@import io.culver.node.feature.hold.ShowHold
 @import java.util.List
 @import java.util.Optional
 @param Visit v

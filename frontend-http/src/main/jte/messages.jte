@@ -2,7 +2,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Listing
 @import io.culver.http.console.text.Words
-@import io.culver.node.past.ListedMessage
+@import io.culver.node.feature.past.ListedMessage
 @param Visit v
 @param Words t
 @param Content lead

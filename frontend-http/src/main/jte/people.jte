@@ -2,7 +2,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Listing
 @import io.culver.http.console.text.Words
-@import io.culver.node.listing.FindAccounts
+@import io.culver.node.admin.listing.FindAccounts
 @param Visit v
 @param Words t
 @param Listing<FindAccounts.Match> found = null

@@ -2,8 +2,8 @@
 @import io.culver.http.console.page.ReceiversPage
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.node.event.RemoveReceiver
-@import io.culver.node.event.ShowReceiver
+@import io.culver.node.feature.webhook.RemoveReceiver
+@import io.culver.node.feature.webhook.ShowReceiver
 @param Visit v
 @param Words t
 @param ShowReceiver.Shown shown

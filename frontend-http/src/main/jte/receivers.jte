@@ -1,8 +1,8 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.ReceiversPage
 @import io.culver.http.console.text.Words
-@import io.culver.node.event.AddReceiver
-@import io.culver.node.event.ListReceivers
+@import io.culver.node.feature.webhook.AddReceiver
+@import io.culver.node.feature.webhook.ListReceivers
 @param Visit v
 @param Words t
 @param ListReceivers.All page

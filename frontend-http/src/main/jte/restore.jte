@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
-@import io.culver.node.past.Recovery
-@import io.culver.node.past.RestoreMailboxes
+@import io.culver.node.feature.past.Recovery
+@import io.culver.node.feature.past.RestoreMailboxes
 @param Visit v
 @param Words t
 @param RestoreMailboxes restore

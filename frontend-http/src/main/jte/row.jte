@@ -1,11 +1,11 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.node.api.TextForms
-@import io.culver.node.past.Recovery
-@import io.culver.node.past.ShowRow
-@import io.culver.node.past.TimelineRow
-@import io.culver.node.past.UndoRow
+@import io.culver.node.frame.api.TextForms
+@import io.culver.node.feature.past.Recovery
+@import io.culver.node.feature.past.ShowRow
+@import io.culver.node.feature.past.TimelineRow
+@import io.culver.node.feature.past.UndoRow
 @import java.util.List
 @param Visit v
 @param Words t

@@ -2,20 +2,20 @@
 @import io.culver.http.console.page.Devices
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.node.login.ListAppPasswords
-@import io.culver.node.login.ListLogins
-@import io.culver.node.login.ListSessions
-@import io.culver.node.login.LockOutOthers
-@import io.culver.node.login.RevokeAppPassword
-@import io.culver.node.login.ShowDemands
-@import io.culver.node.login.ShowSecondFactor
+@import io.culver.node.admin.login.ListAppPasswords
+@import io.culver.node.admin.login.ListLogins
+@import io.culver.node.admin.login.ListSessions
+@import io.culver.node.admin.login.LockOutOthers
+@import io.culver.node.admin.login.RevokeAppPassword
+@import io.culver.node.admin.login.ShowDemands
+@import io.culver.node.admin.login.ShowSecondFactor
 @import io.culver.http.console.page.Revocable
-@import io.culver.node.past.Consent
-@import io.culver.node.sieve.DeactivateScript
-@import io.culver.node.sieve.ListRules
-@import io.culver.node.sieve.RemoveRule
-@import io.culver.node.trail.AccessTrail
-@import io.culver.node.trail.TrailLimits
+@import io.culver.node.feature.past.Consent
+@import io.culver.node.admin.sieve.DeactivateScript
+@import io.culver.node.admin.sieve.ListRules
+@import io.culver.node.admin.sieve.RemoveRule
+@import io.culver.node.frame.audit.AccessTrail
+@import io.culver.node.frame.audit.TrailLimits
 @import java.util.List
 @param Visit v
 @param Words t

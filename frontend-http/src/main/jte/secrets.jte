@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
 @import io.culver.model.Secret
-@import io.culver.node.api.TextForms
+@import io.culver.node.frame.api.TextForms
 @import java.util.List
 @param Visit v
 @param Words t

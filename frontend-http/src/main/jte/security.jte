@@ -1,10 +1,10 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
-@import io.culver.node.account.SetPassword
-@import io.culver.node.api.Caller
-@import io.culver.node.login.RemoveSecondFactor
-@import io.culver.node.login.ShowDemands
-@import io.culver.node.login.ShowSecondFactor
+@import io.culver.node.admin.account.SetPassword
+@import io.culver.node.frame.api.Caller
+@import io.culver.node.admin.login.RemoveSecondFactor
+@import io.culver.node.admin.login.ShowDemands
+@import io.culver.node.admin.login.ShowSecondFactor
 @param Visit v
 @param Words t
 @param boolean hasPassword

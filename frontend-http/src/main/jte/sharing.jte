@@ -3,9 +3,9 @@
 @import io.culver.http.console.page.SharingPage
 @import io.culver.http.console.text.Words
 @import io.culver.model.MailboxName
-@import io.culver.node.mailbox.ChangeSender
-@import io.culver.node.mailbox.ListShares
-@import io.culver.node.mailbox.ShareMailbox
+@import io.culver.node.admin.mailbox.ChangeSender
+@import io.culver.node.admin.mailbox.ListShares
+@import io.culver.node.admin.mailbox.ShareMailbox
 @import java.util.List
 @param Visit v
 @param Words t

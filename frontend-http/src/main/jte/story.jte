@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.node.past.ShowStory
+@import io.culver.node.feature.past.ShowStory
 @param Visit v
 @param Words t
 @param boolean isShown

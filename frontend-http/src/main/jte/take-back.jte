@@ -1,9 +1,9 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.TasksPage
 @import io.culver.http.console.text.Words
-@import io.culver.node.api.TextForms
-@import io.culver.node.past.Recovery
-@import io.culver.node.past.UndoRow
+@import io.culver.node.frame.api.TextForms
+@import io.culver.node.feature.past.Recovery
+@import io.culver.node.feature.past.UndoRow
 @param Visit v
 @param Words t
 @param UndoRow undo

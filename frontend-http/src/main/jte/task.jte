@@ -3,16 +3,16 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.TasksPage
 @import io.culver.http.console.text.Words
-@import io.culver.node.account.AddAccounts
-@import io.culver.node.hold.evidence.Findings
-@import io.culver.node.past.Recovery
-@import io.culver.node.past.ShowTimeline
-@import io.culver.node.past.UndoRow
-@import io.culver.node.task.ListTasks
-@import io.culver.node.task.Task
-@import io.culver.node.task.TaskState
-@import io.culver.node.transfer.ExportMail
-@import io.culver.node.transfer.Imported
+@import io.culver.node.admin.account.AddAccounts
+@import io.culver.node.feature.hold.evidence.Findings
+@import io.culver.node.feature.past.Recovery
+@import io.culver.node.feature.past.ShowTimeline
+@import io.culver.node.feature.past.UndoRow
+@import io.culver.node.frame.task.ListTasks
+@import io.culver.node.frame.task.Task
+@import io.culver.node.frame.task.TaskState
+@import io.culver.node.feature.transfer.ExportMail
+@import io.culver.node.feature.transfer.Imported
 @param Visit v
 @param Words t
 @param Task task

@@ -3,8 +3,8 @@
 @import io.culver.http.console.page.Listing
 @import io.culver.http.console.page.TasksPage
 @import io.culver.http.console.text.Words
-@import io.culver.node.task.Task
-@import io.culver.node.task.TaskState
+@import io.culver.node.frame.task.Task
+@import io.culver.node.frame.task.TaskState
 @param Visit v
 @param Words t
 @param Listing<Task> tasks

@@ -1,10 +1,10 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.node.past.FindMessages
-@import io.culver.node.past.ShowTimeline
-@import io.culver.node.past.TimelineRow
-@import io.culver.node.past.UndeliveredMail
+@import io.culver.node.feature.past.FindMessages
+@import io.culver.node.feature.past.ShowTimeline
+@import io.culver.node.feature.past.TimelineRow
+@import io.culver.node.feature.past.UndeliveredMail
 @import java.time.Duration
 @import java.util.List
 @import java.util.Map

@@ -3,8 +3,8 @@
 @import io.culver.http.console.page.Listing
 @import io.culver.http.console.text.Words
 @import io.culver.model.LoginName
-@import io.culver.node.account.UndeleteAccount
-@import io.culver.node.listing.ListDeletedAccounts
+@import io.culver.node.admin.account.UndeleteAccount
+@import io.culver.node.admin.listing.ListDeletedAccounts
 @import java.util.HashSet
 @param Visit v
 @param Words t

@@ -1,6 +1,6 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
-@import io.culver.node.past.ListUndelivered
+@import io.culver.node.feature.past.ListUndelivered
 @param Visit v
 @param Words t
 @param ListUndelivered.Page page

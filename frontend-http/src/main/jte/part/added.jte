@@ -2,7 +2,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.AccountsPage
 @import io.culver.http.console.text.Words
-@import io.culver.node.account.AddAccounts
+@import io.culver.node.admin.account.AddAccounts
 @param Visit v
 @param long task
 @param AddAccounts.Added added

@@ -2,7 +2,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.model.GroupName
 @import io.culver.model.LoginName
-@import io.culver.node.group.AddGroupAddress
+@import io.culver.node.admin.group.AddGroupAddress
 @import java.util.List
 @param Visit v
 @param GroupName group

@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.node.login.ListLogins
+@import io.culver.node.admin.login.ListLogins
 @import java.util.List
 @param Visit v
 @param List<ListLogins.Alarm> alarms

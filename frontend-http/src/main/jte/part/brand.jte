@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
 @import io.culver.model.DomainName
-@import io.culver.node.domain.Brands
+@import io.culver.node.admin.domain.Brands
 @import java.util.Optional
 @param Visit v
 @param DomainName domain

@@ -1,5 +1,5 @@
 @import io.culver.http.console.frame.Visit
-@import io.culver.node.api.TextForms
+@import io.culver.node.frame.api.TextForms
 @param Visit v
 @param String name
 @param String label

@@ -1,5 +1,5 @@
 @import io.culver.http.console.frame.Visit
-@import io.culver.node.past.TimelineRow
+@import io.culver.node.feature.past.TimelineRow
 @param Visit v
 @param TimelineRow.Copies copies
 @param boolean withAdvice

@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
-@import io.culver.node.login.DemandPassword
-@import io.culver.node.login.DemandSignOn
-@import io.culver.node.login.ShowDemands
+@import io.culver.node.admin.login.DemandPassword
+@import io.culver.node.admin.login.DemandSignOn
+@import io.culver.node.admin.login.ShowDemands
 @param Visit v
 @param ShowDemands.Shown demands
 @param boolean hasPassword

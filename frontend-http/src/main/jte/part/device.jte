@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
-@import io.culver.node.login.Device
-@import io.culver.node.past.ListActivity
+@import io.culver.node.admin.login.Device
+@import io.culver.node.feature.past.ListActivity
 @param Visit v
 @param Device logins
 @param ListActivity.Device changes

@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
-@import io.culver.node.api.TextForms
-@import io.culver.node.hold.evidence.Findings
+@import io.culver.node.frame.api.TextForms
+@import io.culver.node.feature.hold.evidence.Findings
 @param Visit v
 @param long task
 @param Findings findings

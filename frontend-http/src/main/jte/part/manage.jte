@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
-@import io.culver.node.account.ChangeAlias
-@import io.culver.node.account.ShowAccount
-@import io.culver.node.transfer.ImportMail
+@import io.culver.node.admin.account.ChangeAlias
+@import io.culver.node.admin.account.ShowAccount
+@import io.culver.node.feature.transfer.ImportMail
 @param Visit v
 @param ShowAccount.Shown account
 

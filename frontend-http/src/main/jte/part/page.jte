@@ -3,8 +3,8 @@
 @import io.culver.http.console.frame.Cookie
 @import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
-@import io.culver.node.access.ShowCaller
-@import io.culver.node.domain.Brands
+@import io.culver.node.frame.access.ShowCaller
+@import io.culver.node.admin.domain.Brands
 @param Visit v
 @param String title
 @param Content lead = null

@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
-@import io.culver.node.hold.AddHold
-@import io.culver.node.hold.store.MatterName
+@import io.culver.node.feature.hold.AddHold
+@import io.culver.node.feature.hold.store.MatterName
 @import java.util.Optional
 @param Visit v
 @param Optional<MatterName> matter

@@ -1,6 +1,6 @@
 @import io.culver.http.console.frame.Visit
-@import io.culver.node.api.TextForms
-@import io.culver.node.transfer.Problem
+@import io.culver.node.frame.api.TextForms
+@import io.culver.node.feature.transfer.Problem
 @import java.util.List
 @param Visit v
 @param List<Problem> problems

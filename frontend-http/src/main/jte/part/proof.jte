@@ -1,6 +1,6 @@
 @import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
-@import io.culver.node.api.Caller
+@import io.culver.node.frame.api.Caller
 
 @param Visit v
 @param String label = "proof.password"

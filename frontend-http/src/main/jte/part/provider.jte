@@ -1,5 +1,5 @@
 @import io.culver.http.console.frame.Visit
-@import io.culver.node.login.ShowDemands
+@import io.culver.node.admin.login.ShowDemands
 @param Visit v
 @param ShowDemands.Shown demands
 

@@ -1,5 +1,5 @@
 @import io.culver.http.console.frame.Visit
-@import io.culver.node.past.Recovery
+@import io.culver.node.feature.past.Recovery
 @param Visit v
 @param Recovery plan
 

@@ -1,11 +1,11 @@
 @import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.HoldsPage
-@import io.culver.node.hold.ApproveRequest
-@import io.culver.node.hold.OpenRequest
-@import io.culver.node.hold.ShowHold
-@import io.culver.node.hold.WithdrawRequest
-@import io.culver.node.hold.store.HoldRequest
+@import io.culver.node.feature.hold.ApproveRequest
+@import io.culver.node.feature.hold.OpenRequest
+@import io.culver.node.feature.hold.ShowHold
+@import io.culver.node.feature.hold.WithdrawRequest
+@import io.culver.node.feature.hold.store.HoldRequest
 @param Visit v
 @param ShowHold.Shown shown
 @param OpenRequest request

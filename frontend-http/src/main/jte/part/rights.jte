@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.SharingPage
 @import io.culver.http.console.text.Words
-@import io.culver.node.mailbox.RightLetters
+@import io.culver.node.admin.mailbox.RightLetters
 @param Visit v
 @param RightLetters rights
 

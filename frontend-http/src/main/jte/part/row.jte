@@ -1,9 +1,9 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.RowSentences
 @import io.culver.http.console.page.Sentences
-@import io.culver.node.past.ChangeAuthor
-@import io.culver.node.past.TimelineRow
-@import io.culver.node.past.UndoRow
+@import io.culver.node.feature.past.ChangeAuthor
+@import io.culver.node.feature.past.TimelineRow
+@import io.culver.node.feature.past.UndoRow
 @param Visit v
 @param TimelineRow row
 @param boolean isListed = true

@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
-@import io.culver.node.login.EndSessions
-@import io.culver.node.login.ListSessions
+@import io.culver.node.admin.login.EndSessions
+@import io.culver.node.admin.login.ListSessions
 @param Visit v
 @param ListSessions.Listed open
 

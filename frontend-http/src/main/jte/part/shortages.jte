@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
 @import io.culver.model.QuotaResource
-@import io.culver.node.past.Recovery
+@import io.culver.node.feature.past.Recovery
 @import java.util.List
 @param Visit v
 @param List<Recovery.Shortage> shortages

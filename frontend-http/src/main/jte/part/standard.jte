@@ -1,6 +1,6 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Amounts
-@import io.culver.node.domain.Domain
+@import io.culver.node.admin.domain.Domain
 @param Visit v
 @param String name
 @param Domain.Standard standard

@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
-@import io.culver.node.domain.Domain
-@import io.culver.node.domain.SuspendDomain
+@import io.culver.node.admin.domain.Domain
+@import io.culver.node.admin.domain.SuspendDomain
 @param Visit v
 @param Domain domain
 

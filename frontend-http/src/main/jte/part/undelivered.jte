@@ -1,6 +1,6 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
-@import io.culver.node.past.UndeliveredMail
+@import io.culver.node.feature.past.UndeliveredMail
 @import java.util.List
 @param Visit v
 @param List<UndeliveredMail.Attempt> messages

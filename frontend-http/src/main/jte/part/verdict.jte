@@ -1,5 +1,5 @@
 @import io.culver.http.console.frame.Visit
-@import io.culver.node.cluster.Health
+@import io.culver.node.admin.cluster.Health
 @param Visit v
 @param Health health
 

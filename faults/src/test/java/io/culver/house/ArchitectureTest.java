@@ -189,7 +189,7 @@ class ArchitectureTest {
     void eachTechnologyHasOneHome() {
         home("com.datastax..", "..cassandra..");
         home("com.nimbusds..", "..oidc..");
-        home("org.apache.hc..", "io.culver.node.event..");
+        home("org.apache.hc..", "io.culver.node.feature.webhook..");
         home("com.unboundid..", "..ldap..");
         home("org.rocksdb..", "..embedded..");
         home("software.amazon..", "..s3..");

@@ -13,7 +13,7 @@ import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.SnapshotStore;
-import io.culver.node.objects.access.ParcelRecords;
+import io.culver.node.feature.bucket.access.ParcelRecords;
 import io.culver.storage.bucket.Bucket;
 import java.util.List;
 import java.util.Set;

@@ -15,11 +15,11 @@ import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.Store;
 import io.culver.node.MailboxNode;
-import io.culver.node.api.Call;
-import io.culver.node.api.OperationDispatcher;
-import io.culver.node.api.Topic;
-import io.culver.node.backup.StoreStart;
-import io.culver.node.site.store.SiteStore;
+import io.culver.node.feature.backup.StoreStart;
+import io.culver.node.feature.standby.store.SiteStore;
+import io.culver.node.frame.api.Call;
+import io.culver.node.frame.api.OperationDispatcher;
+import io.culver.node.frame.api.Topic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -28,13 +28,13 @@ import org.junit.jupiter.api.Test;
 class NodeArchitectureTest {
     /** The packages in which topics do their work on mail. */
     private static final String[] WORK_ON_MAIL = {
-        "io.culver.node.backup",
-        "io.culver.node.event.*..",
-        "io.culver.node.expiry",
-        "io.culver.node.objects.*..",
-        "io.culver.node.past.*..",
-        "io.culver.node.spam",
-        "io.culver.node.transfer.*.."
+        "io.culver.node.feature.backup",
+        "io.culver.node.feature.webhook.*..",
+        "io.culver.node.admin.expiry",
+        "io.culver.node.feature.bucket.*..",
+        "io.culver.node.feature.past.*..",
+        "io.culver.node.feature.spam",
+        "io.culver.node.feature.transfer.*.."
     };
 
     /** So whatever the console can do, a panel can, and with the same checks. */
@@ -133,7 +133,7 @@ class NodeArchitectureTest {
                         .and()
                         .doNotImplement(Topic.class)
                         .and()
-                        .resideOutsideOfPackage("io.culver.node.transfer.move")
+                        .resideOutsideOfPackage("io.culver.node.feature.transfer.move")
                         .and()
                         .haveNameNotMatching(
                                 ".*\\.((Memory|Embedded|Cassandra)Store|PeerNodes|AccountPartCodec)(\\$.*)?")

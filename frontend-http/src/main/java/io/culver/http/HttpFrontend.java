@@ -14,7 +14,7 @@ import io.culver.http.web.Site;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Network;
-import io.culver.node.grpc.OperationsClient;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.proto.routing.Nodes;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

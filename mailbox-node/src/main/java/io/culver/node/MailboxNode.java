@@ -8,53 +8,53 @@ import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.store.Store;
-import io.culver.node.access.AccessTopic;
-import io.culver.node.account.AccountTopic;
-import io.culver.node.api.Commands;
-import io.culver.node.api.OperationDispatcher;
-import io.culver.node.api.Surroundings;
-import io.culver.node.api.Topic;
-import io.culver.node.attention.AttentionTopic;
-import io.culver.node.backup.BackupTopic;
-import io.culver.node.backup.Renewals;
-import io.culver.node.backup.StoreStart;
-import io.culver.node.cluster.ClusterTopic;
-import io.culver.node.cluster.HealthCheck;
-import io.culver.node.dialogue.DialogueTopic;
-import io.culver.node.domain.DomainTopic;
-import io.culver.node.earlier.EarlierTopic;
-import io.culver.node.event.EventTopic;
-import io.culver.node.expiry.ExpiryTopic;
-import io.culver.node.figures.FiguresTopic;
-import io.culver.node.file.FileTopic;
-import io.culver.node.group.GroupTopic;
-import io.culver.node.grpc.ExportedMessages;
-import io.culver.node.grpc.OperationsGrpcService;
-import io.culver.node.hold.HoldTopic;
-import io.culver.node.hold.evidence.EvidenceTopic;
-import io.culver.node.jmap.JmapTopic;
-import io.culver.node.lastbackup.LastBackupTopic;
-import io.culver.node.listing.ListingTopic;
-import io.culver.node.login.LoginTopic;
-import io.culver.node.mailbox.MailboxTopic;
-import io.culver.node.notice.NoticeTopic;
-import io.culver.node.objects.ObjectStorage;
-import io.culver.node.objects.ObjectsTopic;
-import io.culver.node.objects.access.ObjectsConfig;
-import io.culver.node.past.PastTopic;
-import io.culver.node.past.history.SupportConsent;
-import io.culver.node.record.DeclaredRows;
-import io.culver.node.safety.AccessSetting;
-import io.culver.node.sieve.SieveTopic;
-import io.culver.node.site.SiteTopic;
-import io.culver.node.site.primary.StandbyHolds;
-import io.culver.node.site.store.SiteStore;
-import io.culver.node.spam.SpamTopic;
-import io.culver.node.task.TaskTopic;
-import io.culver.node.trail.TrailTopic;
-import io.culver.node.transfer.TransferTopic;
-import io.culver.node.upkeep.UpkeepTopic;
-import io.culver.node.walk.WalkTopic;
+import io.culver.node.admin.account.AccountTopic;
+import io.culver.node.admin.attention.AttentionTopic;
+import io.culver.node.admin.cluster.ClusterTopic;
+import io.culver.node.admin.cluster.HealthCheck;
+import io.culver.node.admin.dialogue.DialogueTopic;
+import io.culver.node.admin.domain.DomainTopic;
+import io.culver.node.admin.earlier.EarlierTopic;
+import io.culver.node.admin.expiry.ExpiryTopic;
+import io.culver.node.admin.figures.FiguresTopic;
+import io.culver.node.admin.group.GroupTopic;
+import io.culver.node.admin.lastbackup.LastBackupTopic;
+import io.culver.node.admin.listing.ListingTopic;
+import io.culver.node.admin.login.LoginTopic;
+import io.culver.node.admin.mailbox.MailboxTopic;
+import io.culver.node.admin.safety.AccessSetting;
+import io.culver.node.admin.sieve.SieveTopic;
+import io.culver.node.admin.upkeep.UpkeepTopic;
+import io.culver.node.feature.backup.BackupTopic;
+import io.culver.node.feature.backup.Renewals;
+import io.culver.node.feature.backup.StoreStart;
+import io.culver.node.feature.bucket.BucketTopic;
+import io.culver.node.feature.bucket.ObjectStorage;
+import io.culver.node.feature.bucket.access.ObjectsConfig;
+import io.culver.node.feature.hold.HoldTopic;
+import io.culver.node.feature.hold.evidence.EvidenceTopic;
+import io.culver.node.feature.jmap.JmapTopic;
+import io.culver.node.feature.notice.NoticeTopic;
+import io.culver.node.feature.past.PastTopic;
+import io.culver.node.feature.past.history.SupportConsent;
+import io.culver.node.feature.spam.SpamTopic;
+import io.culver.node.feature.standby.StandbyTopic;
+import io.culver.node.feature.standby.primary.StandbyHolds;
+import io.culver.node.feature.standby.store.SiteStore;
+import io.culver.node.feature.transfer.TransferTopic;
+import io.culver.node.feature.webhook.WebhookTopic;
+import io.culver.node.frame.access.AccessTopic;
+import io.culver.node.frame.api.Commands;
+import io.culver.node.frame.api.OperationDispatcher;
+import io.culver.node.frame.api.Surroundings;
+import io.culver.node.frame.api.Topic;
+import io.culver.node.frame.audit.AuditTopic;
+import io.culver.node.frame.file.FileTopic;
+import io.culver.node.frame.grpc.ExportedMessages;
+import io.culver.node.frame.grpc.OperationsGrpcService;
+import io.culver.node.frame.record.DeclaredRows;
+import io.culver.node.frame.task.TaskTopic;
+import io.culver.node.frame.walk.WalkTopic;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
@@ -76,9 +76,9 @@ public final class MailboxNode implements AutoCloseable {
             List.of(
                     topic(Commands.none(), it -> it.backups),
                     topic(Commands.none(), it -> it.walks),
-                    topic(ObjectsTopic.COMMANDS, it -> it.objects),
-                    topic(EventTopic.COMMANDS, it -> it.events),
-                    topic(TrailTopic.COMMANDS, it -> it.history),
+                    topic(BucketTopic.COMMANDS, it -> it.objects),
+                    topic(WebhookTopic.COMMANDS, it -> it.events),
+                    topic(AuditTopic.COMMANDS, it -> it.history),
                     topic(AccessTopic.COMMANDS, it -> it.access),
                     topic(FileTopic.COMMANDS, it -> it.files),
                     topic(TaskTopic.COMMANDS, it -> it.tasks),
@@ -86,7 +86,7 @@ public final class MailboxNode implements AutoCloseable {
                     topic(ExpiryTopic.COMMANDS, it -> it.expiry),
                     topic(ListingTopic.COMMANDS, it -> it.listing),
                     topic(TransferTopic.COMMANDS, it -> it.transfers),
-                    topic(SiteTopic.COMMANDS, it -> it.sites),
+                    topic(StandbyTopic.COMMANDS, it -> it.sites),
                     topic(HoldTopic.COMMANDS, it -> it.holds),
                     topic(EvidenceTopic.COMMANDS, MailboxNode::newEvidenceTopic),
                     topic(AccountTopic.COMMANDS, MailboxNode::newAccountTopic),
@@ -148,9 +148,9 @@ public final class MailboxNode implements AutoCloseable {
     private final OperationDispatcher dispatcher;
     private final BackupTopic backups;
     private final WalkTopic walks;
-    private final ObjectsTopic objects;
-    private final EventTopic events;
-    private final TrailTopic history;
+    private final BucketTopic objects;
+    private final WebhookTopic events;
+    private final AuditTopic history;
     private final AccessTopic access;
     private final FileTopic files;
     private final TaskTopic tasks;
@@ -158,7 +158,7 @@ public final class MailboxNode implements AutoCloseable {
     private final ExpiryTopic expiry;
     private final ListingTopic listing;
     private final TransferTopic transfers;
-    private final SiteTopic sites;
+    private final StandbyTopic sites;
     private final HoldTopic holds;
     private final GroupTopic groups;
     private final DomainTopic domains;
@@ -204,9 +204,9 @@ public final class MailboxNode implements AutoCloseable {
 
         walks = WalkTopic.of(core, process.mailbox());
         backups = BackupTopic.of(core, buckets, renewals, walks.accounts());
-        objects = ObjectsTopic.of(core, buckets, walks.accounts().jobs());
-        events = EventTopic.of(core, settings.outside(), walks.accounts());
-        history = TrailTopic.of(core, () -> site.site().known().serves());
+        objects = BucketTopic.of(core, buckets, walks.accounts().jobs());
+        events = WebhookTopic.of(core, settings.outside(), walks.accounts());
+        history = AuditTopic.of(core, () -> site.site().known().serves());
         AccessSetting.watchAll(history.trail());
         access =
                 AccessTopic.of(
@@ -226,11 +226,11 @@ public final class MailboxNode implements AutoCloseable {
         listing = ListingTopic.of(core, access, walks.accounts().jobs());
         transfers = newTransferTopic();
         sites =
-                new SiteTopic(
+                new StandbyTopic(
                         core,
                         site,
                         settings.site(),
-                        new SiteTopic.Neighbours(access, events, tasks, transfers, past));
+                        new StandbyTopic.Neighbours(access, events, tasks, transfers, past));
         holds = newHoldTopic(site);
         dispatcher.checkBy(sites::check);
         dispatcher.checkBy(backups::check);
@@ -269,7 +269,7 @@ public final class MailboxNode implements AutoCloseable {
                         settings.site().history(),
                         node);
         Store guarded = site.guarded();
-        Optional<ObjectStorage> buckets = ObjectsTopic.open(objects, guarded, node);
+        Optional<ObjectStorage> buckets = BucketTopic.open(objects, guarded, node);
         var core = new MailboxService(config, guarded, buckets, search, identities, node);
         try {
             return new MailboxNode(core, buckets, renewals, site, settings, process);
@@ -346,7 +346,7 @@ public final class MailboxNode implements AutoCloseable {
         return dispatcher;
     }
 
-    public TrailTopic history() {
+    public AuditTopic history() {
         return history;
     }
 
@@ -375,11 +375,11 @@ public final class MailboxNode implements AutoCloseable {
                 .health();
     }
 
-    public SiteTopic sites() {
+    public StandbyTopic sites() {
         return sites;
     }
 
-    public EventTopic events() {
+    public WebhookTopic events() {
         return events;
     }
 

@@ -1,15 +1,15 @@
 package io.culver.node;
 
 import io.culver.model.login.ThrottleLimits;
-import io.culver.node.access.ConsoleConfig;
-import io.culver.node.account.PasswordRules;
-import io.culver.node.account.RetentionRange;
-import io.culver.node.api.OutsideAddresses;
-import io.culver.node.expiry.ExpiryPeriods;
-import io.culver.node.notice.NoticeConfig;
-import io.culver.node.sieve.RelaySetting;
-import io.culver.node.site.link.SiteConfig;
-import io.culver.node.spam.SpamFilter;
+import io.culver.node.admin.account.PasswordRules;
+import io.culver.node.admin.account.RetentionRange;
+import io.culver.node.admin.expiry.ExpiryPeriods;
+import io.culver.node.admin.sieve.RelaySetting;
+import io.culver.node.feature.notice.NoticeConfig;
+import io.culver.node.feature.spam.SpamFilter;
+import io.culver.node.feature.standby.link.SiteConfig;
+import io.culver.node.frame.access.ConsoleConfig;
+import io.culver.node.frame.api.OutsideAddresses;
 import io.culver.sieve.SieveLanguage;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.culver.node;
 
-import io.culver.node.api.OperationType;
+import io.culver.node.frame.api.OperationType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +12,7 @@ public final class Operations {
     public static final List<OperationType> ALL =
             MailboxNode.TOPICS.stream().flatMap(it -> it.commands().types().stream()).toList();
 
-    /** As {@link io.culver.node.api.Commands#groups}. */
+    /** As {@link io.culver.node.frame.api.Commands#groups}. */
     public static final Map<String, String> GROUPS =
             MailboxNode.TOPICS.stream()
                     .flatMap(it -> it.commands().groups().entrySet().stream())

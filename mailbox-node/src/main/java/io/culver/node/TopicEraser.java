@@ -4,8 +4,8 @@ import io.culver.accounts.directory.AccountDeletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.model.AccountId;
-import io.culver.node.api.Topic;
-import io.culver.node.record.DeclaredRows;
+import io.culver.node.frame.api.Topic;
+import io.culver.node.frame.record.DeclaredRows;
 import io.culver.storage.catalogue.Erasure;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.node.NodeCatalogue;
-import io.culver.node.site.store.SettingRow;
+import io.culver.node.feature.standby.store.SettingRow;
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Catalogue;
 import io.culver.storage.catalogue.Erasure;

@@ -3,7 +3,7 @@ package io.culver.simulation;
 import io.culver.mailbox.codec.EntryCodec;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
-import io.culver.node.past.history.RestoreMail;
+import io.culver.node.feature.past.history.RestoreMail;
 import io.culver.simulation.disk.SharedStore;
 import io.culver.simulation.mail.ModelQuota;
 import io.culver.simulation.mail.Restoration;

@@ -38,7 +38,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
-import io.culver.node.past.history.RestoreMail;
+import io.culver.node.feature.past.history.RestoreMail;
 import io.culver.proto.ErrorInterceptor;
 import io.culver.simulation.disk.StoreLink;
 import io.culver.simulation.net.SerialExecutor;

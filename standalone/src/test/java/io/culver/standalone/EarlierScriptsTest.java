@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.culver.model.LoginName;
-import io.culver.node.account.ShowAccount;
-import io.culver.node.api.Paged;
-import io.culver.node.grpc.OperationsClient;
-import io.culver.node.login.ListSessions;
-import io.culver.node.login.StreamSessions;
+import io.culver.node.admin.account.ShowAccount;
+import io.culver.node.admin.login.ListSessions;
+import io.culver.node.admin.login.StreamSessions;
+import io.culver.node.frame.api.Paged;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.proto.mailbox.v1.OperationsGrpc;
 import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.standalone.administration.AdministrationClient;

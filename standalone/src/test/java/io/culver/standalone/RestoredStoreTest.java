@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.limits.LifeLimits;
-import io.culver.node.cluster.AdoptStore;
+import io.culver.node.admin.cluster.AdoptStore;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;

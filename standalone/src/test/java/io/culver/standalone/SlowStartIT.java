@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.node.account.AddAccounts;
+import io.culver.node.admin.account.AddAccounts;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.cassandra.CassandraNode;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
-import io.culver.node.api.Pages;
-import io.culver.node.past.HistoryChange;
-import io.culver.node.past.ShowHistory;
+import io.culver.node.feature.past.HistoryChange;
+import io.culver.node.feature.past.ShowHistory;
+import io.culver.node.frame.api.Pages;
 import io.culver.proto.mailbox.v1.AccountMovesGrpc;
 import io.culver.proto.mailbox.v1.HoldAccountRequest;
 import io.culver.standalone.administration.AdministrationClient;

@@ -2,10 +2,10 @@ package io.culver.faults.nemesis;
 
 import io.culver.faults.storm.StormSetting;
 import io.culver.model.LoginName;
-import io.culver.node.grpc.OperationsClient;
-import io.culver.node.objects.MoveObjects;
-import io.culver.node.objects.ShowObjects;
-import io.culver.node.upkeep.VerifyAccounts;
+import io.culver.node.admin.upkeep.VerifyAccounts;
+import io.culver.node.feature.bucket.MoveObjects;
+import io.culver.node.feature.bucket.ShowObjects;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.bucket.ObjectFault;

@@ -1,8 +1,8 @@
 package io.culver.http.api;
 
-import io.culver.node.api.Field;
-import io.culver.node.api.OperationType;
-import io.culver.node.api.TextValue;
+import io.culver.node.frame.api.Field;
+import io.culver.node.frame.api.OperationType;
+import io.culver.node.frame.api.TextValue;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;

@@ -3,7 +3,7 @@ package io.culver.http.api;
 import io.culver.http.web.HttpLimits;
 import io.culver.http.web.Response;
 import io.culver.model.LoginName;
-import io.culver.node.access.ShowCaller;
+import io.culver.node.frame.access.ShowCaller;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

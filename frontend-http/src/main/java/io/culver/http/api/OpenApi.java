@@ -1,10 +1,10 @@
 package io.culver.http.api;
 
-import io.culver.node.api.Description;
-import io.culver.node.api.OperationType;
-import io.culver.node.api.TextForms;
-import io.culver.node.event.AddReceiver;
-import io.culver.node.event.SignedCall;
+import io.culver.node.feature.webhook.AddReceiver;
+import io.culver.node.feature.webhook.SignedCall;
+import io.culver.node.frame.api.Description;
+import io.culver.node.frame.api.OperationType;
+import io.culver.node.frame.api.TextForms;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.culver.http.api;
 import io.culver.http.web.Response;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.node.api.RecordJson;
+import io.culver.node.frame.api.RecordJson;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.culver.http.api;
 
-import io.culver.node.api.Field;
-import io.culver.node.api.OperationType;
+import io.culver.node.frame.api.Field;
+import io.culver.node.frame.api.OperationType;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.culver.http.api;
 
 import io.culver.node.Operations;
-import io.culver.node.api.Field;
-import io.culver.node.api.OperationType;
-import io.culver.node.api.StoredFile;
+import io.culver.node.frame.api.Field;
+import io.culver.node.frame.api.OperationType;
+import io.culver.node.frame.api.StoredFile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

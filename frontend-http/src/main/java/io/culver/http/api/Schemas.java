@@ -1,11 +1,11 @@
 package io.culver.http.api;
 
 import io.culver.node.Operations;
-import io.culver.node.api.Field;
-import io.culver.node.api.OperationType;
-import io.culver.node.api.RawJson;
-import io.culver.node.api.TextForms;
-import io.culver.node.task.Task;
+import io.culver.node.frame.api.Field;
+import io.culver.node.frame.api.OperationType;
+import io.culver.node.frame.api.RawJson;
+import io.culver.node.frame.api.TextForms;
+import io.culver.node.frame.task.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

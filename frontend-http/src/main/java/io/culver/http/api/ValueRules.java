@@ -1,13 +1,13 @@
 package io.culver.http.api;
 
-import io.culver.node.account.RetentionPeriod;
-import io.culver.node.api.Field;
-import io.culver.node.api.OperationType;
-import io.culver.node.api.Paged;
-import io.culver.node.cluster.TuneTables;
-import io.culver.node.domain.SetBrand;
-import io.culver.node.listing.SetPerson;
-import io.culver.node.past.RowId;
+import io.culver.node.admin.account.RetentionPeriod;
+import io.culver.node.admin.cluster.TuneTables;
+import io.culver.node.admin.domain.SetBrand;
+import io.culver.node.admin.listing.SetPerson;
+import io.culver.node.feature.past.RowId;
+import io.culver.node.frame.api.Field;
+import io.culver.node.frame.api.OperationType;
+import io.culver.node.frame.api.Paged;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.culver.http.setup;
 import io.culver.http.web.Backend;
 import io.culver.http.web.Request;
 import io.culver.http.web.Response;
-import io.culver.node.domain.ShowServers;
+import io.culver.node.admin.domain.ShowServers;
 import java.time.Clock;
 import java.time.LocalTime;
 import java.util.Locale;

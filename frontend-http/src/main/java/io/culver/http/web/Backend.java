@@ -1,6 +1,6 @@
 package io.culver.http.web;
 
-import io.culver.node.grpc.OperationsClient;
+import io.culver.node.frame.grpc.OperationsClient;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

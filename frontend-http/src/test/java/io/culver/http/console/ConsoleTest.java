@@ -9,7 +9,7 @@ import io.culver.http.console.frame.Route;
 import io.culver.http.console.page.Pages;
 import io.culver.http.web.Request;
 import io.culver.http.web.Response;
-import io.culver.node.grpc.OperationsClient;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import java.io.ByteArrayInputStream;

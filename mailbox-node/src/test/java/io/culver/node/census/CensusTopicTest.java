@@ -3,7 +3,7 @@ package io.culver.node.census;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.culver.node.account.TestNode;
+import io.culver.node.admin.account.TestNode;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;

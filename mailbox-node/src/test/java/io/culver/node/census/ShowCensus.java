@@ -1,11 +1,11 @@
 package io.culver.node.census;
 
-import io.culver.node.api.Audit;
-import io.culver.node.api.Call;
-import io.culver.node.api.Description;
-import io.culver.node.api.Operation;
-import io.culver.node.api.Output;
-import io.culver.node.api.Right;
+import io.culver.node.frame.api.Audit;
+import io.culver.node.frame.api.Call;
+import io.culver.node.frame.api.Description;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.Output;
+import io.culver.node.frame.api.Right;
 
 /** The result of the latest pass. */
 @Description(

@@ -14,7 +14,7 @@ import io.culver.accounts.limits.IntentLimits;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
-import io.culver.node.site.Hook;
+import io.culver.node.feature.standby.Hook;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.SharedCassandra;

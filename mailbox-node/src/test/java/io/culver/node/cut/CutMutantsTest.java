@@ -17,7 +17,7 @@ import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
-import io.culver.node.site.Hook;
+import io.culver.node.feature.standby.Hook;
 import io.culver.storage.WritePermit;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.node.Operations;
-import io.culver.node.api.OperationType;
+import io.culver.node.frame.api.OperationType;
 import io.culver.testkit.proof.Proof;
 import java.nio.file.Path;
 import java.util.List;

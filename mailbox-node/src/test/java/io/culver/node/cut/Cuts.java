@@ -8,7 +8,7 @@ import io.culver.accounts.limits.IntentLimits;
 import io.culver.accounts.store.AccountSections;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.node.site.Hook;
+import io.culver.node.feature.standby.Hook;
 import io.culver.proto.GrpcErrors;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;

@@ -7,7 +7,7 @@ import io.culver.mailbox.store.AppendOutcome;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.NodeCatalogue;
-import io.culver.node.site.Hook;
+import io.culver.node.feature.standby.Hook;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

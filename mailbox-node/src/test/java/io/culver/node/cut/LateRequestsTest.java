@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.node.account.DisableAccount;
-import io.culver.node.grpc.OperationsClient;
-import io.culver.node.grpc.TimeLimit;
+import io.culver.node.admin.account.DisableAccount;
+import io.culver.node.frame.grpc.OperationsClient;
+import io.culver.node.frame.grpc.TimeLimit;
 import io.culver.proto.mailbox.v1.OperationsGrpc;
 import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.proto.mailbox.v1.RunResponse;

@@ -8,7 +8,7 @@ import io.culver.accounts.store.Registry;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.Operations;
-import io.culver.node.api.OperationType;
+import io.culver.node.frame.api.OperationType;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -12,7 +12,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.NodeCatalogue;
-import io.culver.node.site.Hook;
+import io.culver.node.feature.standby.Hook;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.FindRecipientRequest;
 import java.nio.file.Path;

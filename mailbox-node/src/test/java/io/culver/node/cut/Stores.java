@@ -2,7 +2,7 @@ package io.culver.node.cut;
 
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
-import io.culver.node.site.Hook;
+import io.culver.node.feature.standby.Hook;
 
 /** Gives each run an empty store. */
 interface Stores {

@@ -2,8 +2,8 @@ package io.culver.perf.ageing;
 
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
-import io.culver.node.grpc.OperationsClient;
-import io.culver.node.upkeep.VerifyAccounts;
+import io.culver.node.admin.upkeep.VerifyAccounts;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.perf.measure.BenchmarkMail;
 import io.culver.perf.measure.MailMixture;
 import io.culver.perf.server.CqlProxy;

@@ -2,9 +2,9 @@ package io.culver.perf.console;
 
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
-import io.culver.node.access.AddAdministrator;
-import io.culver.node.account.QuotaAmount;
-import io.culver.node.domain.AddDomain;
+import io.culver.node.admin.account.QuotaAmount;
+import io.culver.node.admin.domain.AddDomain;
+import io.culver.node.frame.access.AddAdministrator;
 import io.culver.perf.measure.BenchmarkMail;
 import io.culver.perf.measure.MailMixture;
 import io.culver.perf.report.KeptResults;

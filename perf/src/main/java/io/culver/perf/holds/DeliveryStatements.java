@@ -1,7 +1,7 @@
 package io.culver.perf.holds;
 
 import io.culver.model.LoginName;
-import io.culver.node.hold.AddHold;
+import io.culver.node.feature.hold.AddHold;
 import io.culver.perf.server.CqlProxy;
 import io.culver.perf.server.CqlTraffic;
 import io.culver.perf.server.CulverBuild;

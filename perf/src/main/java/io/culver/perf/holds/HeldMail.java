@@ -2,9 +2,9 @@ package io.culver.perf.holds;
 
 import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.model.LoginName;
-import io.culver.node.account.DeleteAccount;
-import io.culver.node.hold.AddHold;
-import io.culver.node.hold.store.MatterName;
+import io.culver.node.admin.account.DeleteAccount;
+import io.culver.node.feature.hold.AddHold;
+import io.culver.node.feature.hold.store.MatterName;
 import io.culver.perf.measure.BenchmarkMail;
 import io.culver.perf.measure.MailMixture;
 import io.culver.perf.server.SiteProcess;

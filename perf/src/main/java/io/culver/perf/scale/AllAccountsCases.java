@@ -1,13 +1,13 @@
 package io.culver.perf.scale;
 
 import io.culver.model.LoginName;
-import io.culver.node.api.RecordJson;
-import io.culver.node.backup.RestoreMarks;
-import io.culver.node.cluster.ShowCluster;
-import io.culver.node.task.ShowTask;
-import io.culver.node.task.Task;
-import io.culver.node.upkeep.Verified;
-import io.culver.node.upkeep.VerifyAccounts;
+import io.culver.node.admin.cluster.ShowCluster;
+import io.culver.node.admin.upkeep.Verified;
+import io.culver.node.admin.upkeep.VerifyAccounts;
+import io.culver.node.feature.backup.RestoreMarks;
+import io.culver.node.frame.api.RecordJson;
+import io.culver.node.frame.task.ShowTask;
+import io.culver.node.frame.task.Task;
 import io.culver.perf.server.ClusterNode;
 import io.culver.perf.server.CqlTraffic;
 import io.culver.perf.server.CulverCluster;

@@ -1,7 +1,7 @@
 package io.culver.perf.scale;
 
 import io.culver.model.LoginName;
-import io.culver.node.account.DeleteAccount;
+import io.culver.node.admin.account.DeleteAccount;
 import io.culver.perf.server.ClusterNode;
 import io.culver.perf.server.CqlTraffic;
 import io.culver.perf.server.CulverCluster;

@@ -1,9 +1,9 @@
 package io.culver.perf.scale;
 
-import io.culver.node.event.ConfirmEvents;
-import io.culver.node.event.EventReceipt;
-import io.culver.node.event.FollowEvents;
-import io.culver.node.event.ReceiverName;
+import io.culver.node.feature.webhook.ConfirmEvents;
+import io.culver.node.feature.webhook.EventReceipt;
+import io.culver.node.feature.webhook.FollowEvents;
+import io.culver.node.feature.webhook.ReceiverName;
 import io.culver.perf.server.ClusterNode;
 import io.culver.perf.server.CqlCosts;
 import io.culver.perf.server.CqlTraffic;

@@ -1,12 +1,12 @@
 package io.culver.perf.scale;
 
 import io.culver.model.LoginName;
-import io.culver.node.grpc.OperationsClient;
-import io.culver.node.objects.AdoptBuckets;
-import io.culver.node.objects.MoveObjects;
-import io.culver.node.objects.ReturnObjects;
-import io.culver.node.objects.ShowObjects;
-import io.culver.node.upkeep.VerifyAccounts;
+import io.culver.node.admin.upkeep.VerifyAccounts;
+import io.culver.node.feature.bucket.AdoptBuckets;
+import io.culver.node.feature.bucket.MoveObjects;
+import io.culver.node.feature.bucket.ReturnObjects;
+import io.culver.node.feature.bucket.ShowObjects;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.perf.day.Figures;
 import io.culver.perf.day.Login;
 import io.culver.perf.day.People;

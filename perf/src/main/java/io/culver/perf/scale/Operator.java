@@ -2,12 +2,12 @@ package io.culver.perf.scale;
 
 import io.culver.model.Secret;
 import io.culver.node.Operations;
-import io.culver.node.api.Operation;
-import io.culver.node.api.RecordJson;
-import io.culver.node.api.TextForms;
-import io.culver.node.grpc.OperationsClient;
-import io.culver.node.task.AwaitTask;
-import io.culver.node.task.Task;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.RecordJson;
+import io.culver.node.frame.api.TextForms;
+import io.culver.node.frame.grpc.OperationsClient;
+import io.culver.node.frame.task.AwaitTask;
+import io.culver.node.frame.task.Task;
 import io.culver.perf.server.ClusterNode;
 import io.culver.standalone.administration.AdministrationClient;
 import io.grpc.Channel;

@@ -2,9 +2,9 @@ package io.culver.perf.server;
 
 import io.culver.model.LoginName;
 import io.culver.model.login.AppPassword;
-import io.culver.node.api.TextForms;
-import io.culver.node.grpc.OperationsClient;
-import io.culver.node.login.AddAppPassword;
+import io.culver.node.admin.login.AddAppPassword;
+import io.culver.node.frame.api.TextForms;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;

@@ -13,15 +13,15 @@ import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.model.AccountId;
 import io.culver.model.Network;
-import io.culver.node.api.Call;
-import io.culver.node.api.Caller;
-import io.culver.node.api.OperationDispatcher;
-import io.culver.node.api.OutsideAddresses;
-import io.culver.node.event.AddReceiver;
-import io.culver.node.event.EventTopic;
-import io.culver.node.event.ReceiverAddress;
-import io.culver.node.event.ReceiverName;
-import io.culver.node.event.RemoveReceiver;
+import io.culver.node.feature.webhook.AddReceiver;
+import io.culver.node.feature.webhook.ReceiverAddress;
+import io.culver.node.feature.webhook.ReceiverName;
+import io.culver.node.feature.webhook.RemoveReceiver;
+import io.culver.node.feature.webhook.WebhookTopic;
+import io.culver.node.frame.api.Call;
+import io.culver.node.frame.api.Caller;
+import io.culver.node.frame.api.OperationDispatcher;
+import io.culver.node.frame.api.OutsideAddresses;
 import io.culver.perf.report.Quantity;
 import io.culver.perf.report.Report;
 import io.culver.perf.report.Samples;
@@ -70,14 +70,15 @@ final class EventCosts {
     }
 
     private final LocalMailboxService node;
-    private final Call<EventTopic> call;
+    private final Call<WebhookTopic> call;
     private final Semaphore received = new Semaphore(0);
     private final List<AccountId> accounts = new ArrayList<>();
 
     private EventCosts(LocalMailboxService node) {
         this.node = node;
         MailboxService core = node.core();
-        var topic = EventTopic.of(core, new OutsideAddresses(List.of(Network.parse("127.0.0.1"))));
+        var topic =
+                WebhookTopic.of(core, new OutsideAddresses(List.of(Network.parse("127.0.0.1"))));
         call =
                 new OperationDispatcher(
                                 core.accounts().accounts(),

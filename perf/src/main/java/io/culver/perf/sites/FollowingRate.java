@@ -1,9 +1,9 @@
 package io.culver.perf.sites;
 
-import io.culver.node.site.PauseSite;
-import io.culver.node.site.ResumeSite;
-import io.culver.node.site.ShowSite;
-import io.culver.node.site.SiteStatus;
+import io.culver.node.feature.standby.PauseSite;
+import io.culver.node.feature.standby.ResumeSite;
+import io.culver.node.feature.standby.ShowSite;
+import io.culver.node.feature.standby.SiteStatus;
 import io.culver.perf.server.CqlCosts;
 import io.culver.perf.server.CqlProxy;
 import io.culver.perf.server.CqlTraffic;

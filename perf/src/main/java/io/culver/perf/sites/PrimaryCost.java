@@ -1,8 +1,8 @@
 package io.culver.perf.sites;
 
-import io.culver.node.site.PauseSite;
-import io.culver.node.site.RemoveSite;
-import io.culver.node.site.ResumeSite;
+import io.culver.node.feature.standby.PauseSite;
+import io.culver.node.feature.standby.RemoveSite;
+import io.culver.node.feature.standby.ResumeSite;
 import io.culver.perf.server.SiteProcess;
 import io.culver.perf.server.StoreSetting;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.culver.perf.sites;
 
-import io.culver.node.site.PauseSite;
-import io.culver.node.site.PromoteSite;
-import io.culver.node.site.ResumeSite;
-import io.culver.node.site.ShowSite;
-import io.culver.node.site.SiteStatus;
+import io.culver.node.feature.standby.PauseSite;
+import io.culver.node.feature.standby.PromoteSite;
+import io.culver.node.feature.standby.ResumeSite;
+import io.culver.node.feature.standby.ShowSite;
+import io.culver.node.feature.standby.SiteStatus;
 import io.culver.perf.measure.BenchmarkMail;
 import io.culver.perf.measure.MailMixture;
 import io.culver.perf.server.CqlCosts;

@@ -1,12 +1,12 @@
 package io.culver.perf.sites;
 
 import io.culver.model.Secret;
-import io.culver.node.objects.MoveObjects;
-import io.culver.node.site.AddSite;
-import io.culver.node.site.DemoteSite;
-import io.culver.node.site.PromoteSite;
-import io.culver.node.site.RescueSite;
-import io.culver.node.site.ShowSite;
+import io.culver.node.feature.bucket.MoveObjects;
+import io.culver.node.feature.standby.AddSite;
+import io.culver.node.feature.standby.DemoteSite;
+import io.culver.node.feature.standby.PromoteSite;
+import io.culver.node.feature.standby.RescueSite;
+import io.culver.node.feature.standby.ShowSite;
 import io.culver.perf.scale.Storms;
 import io.culver.perf.server.RunningSite;
 import io.culver.perf.server.StoreSetting;

@@ -1,6 +1,6 @@
 package io.culver.perf.sites;
 
-import io.culver.node.upkeep.VerifyAccounts;
+import io.culver.node.admin.upkeep.VerifyAccounts;
 import io.culver.perf.server.CulverBuild;
 import io.culver.perf.server.CulverCluster;
 import io.culver.perf.server.RunningSite;

@@ -1,7 +1,7 @@
 package io.culver.standalone.administration;
 
-import io.culver.node.transfer.grpc.AccountPartBatches;
-import io.culver.node.transfer.move.AccountPart;
+import io.culver.node.feature.transfer.grpc.AccountPartBatches;
+import io.culver.node.feature.transfer.move.AccountPart;
 import io.culver.transfer.grpc.PackedAccount;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import io.culver.file.PrivateFiles;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.model.LoginName;
-import io.culver.node.backup.RestoredStore;
+import io.culver.node.feature.backup.RestoredStore;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.culver.standalone.backup;
 
 import io.culver.model.AccountId;
-import io.culver.node.backup.DeletionsMeanwhile;
+import io.culver.node.feature.backup.DeletionsMeanwhile;
 import io.culver.storage.cassandra.ClusterSurvey;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.culver.standalone.command;
 
-import io.culver.node.api.Operation;
-import io.culver.node.api.StoredFile;
-import io.culver.node.grpc.OperationsClient;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.StoredFile;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.culver.standalone.command;
 
-import io.culver.node.objects.access.ObjectsConfig;
+import io.culver.node.feature.bucket.access.ObjectsConfig;
 import io.culver.standalone.config.ConfigFile;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.EnvironmentVariables;

@@ -1,7 +1,7 @@
 package io.culver.standalone.command;
 
 import io.culver.node.Operations;
-import io.culver.node.api.OperationType;
+import io.culver.node.frame.api.OperationType;
 import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.culver.standalone.command;
 import io.culver.imap.ImapFrontend;
 import io.culver.lmtp.LmtpFrontend;
 import io.culver.model.HostPort;
-import io.culver.node.past.TimelineRow;
+import io.culver.node.feature.past.TimelineRow;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.Pop3Ports;

@@ -3,7 +3,7 @@ package io.culver.standalone.command;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
-import io.culver.node.transfer.ExportMail;
+import io.culver.node.feature.transfer.ExportMail;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.transfer.grpc.PastMail;
 import io.culver.transfer.mail.MailExport;

@@ -1,14 +1,14 @@
 package io.culver.standalone.command;
 
-import io.culver.node.api.Operation;
-import io.culver.node.api.OperationType;
-import io.culver.node.api.Output;
-import io.culver.node.api.StoredFile;
-import io.culver.node.file.DeleteFile;
-import io.culver.node.grpc.OperationsClient;
-import io.culver.node.task.AwaitTask;
-import io.culver.node.task.Task;
-import io.culver.node.task.TaskState;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.OperationType;
+import io.culver.node.frame.api.Output;
+import io.culver.node.frame.api.StoredFile;
+import io.culver.node.frame.file.DeleteFile;
+import io.culver.node.frame.grpc.OperationsClient;
+import io.culver.node.frame.task.AwaitTask;
+import io.culver.node.frame.task.Task;
+import io.culver.node.frame.task.TaskState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
-import io.culver.node.transfer.ImportMail;
+import io.culver.node.feature.transfer.ImportMail;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.transfer.mail.ImportReport;

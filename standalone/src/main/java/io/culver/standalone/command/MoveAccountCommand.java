@@ -2,7 +2,7 @@ package io.culver.standalone.command;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.node.transfer.MoveAccounts;
+import io.culver.node.feature.transfer.MoveAccounts;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.AdministrationFiles;
 import io.culver.standalone.config.ConfigurationException;

@@ -1,7 +1,7 @@
 package io.culver.standalone.command;
 
-import io.culver.node.objects.access.ObjectsConfig;
-import io.culver.node.transfer.PackAccount;
+import io.culver.node.feature.bucket.access.ObjectsConfig;
+import io.culver.node.feature.transfer.PackAccount;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.backup.AccountFromBackup;
 import io.culver.standalone.backup.CassandraProgram;

@@ -1,9 +1,9 @@
 package io.culver.standalone.command;
 
-import io.culver.node.api.StoredFile;
-import io.culver.node.grpc.OperationsClient;
-import io.culver.node.task.ShowTask;
-import io.culver.node.task.Task;
+import io.culver.node.frame.api.StoredFile;
+import io.culver.node.frame.grpc.OperationsClient;
+import io.culver.node.frame.task.ShowTask;
+import io.culver.node.frame.task.Task;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ConfigurationException;
 import java.io.IOException;

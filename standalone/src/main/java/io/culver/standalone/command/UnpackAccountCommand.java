@@ -1,6 +1,6 @@
 package io.culver.standalone.command;
 
-import io.culver.node.transfer.UnpackAccount;
+import io.culver.node.feature.transfer.UnpackAccount;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.transfer.grpc.AccountMoves;
 import java.io.IOException;

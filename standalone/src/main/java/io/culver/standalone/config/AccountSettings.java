@@ -1,7 +1,7 @@
 package io.culver.standalone.config;
 
 import io.culver.accounts.AccountsConfig;
-import io.culver.node.account.PasswordRules;
+import io.culver.node.admin.account.PasswordRules;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.culver.standalone.config;
 
 import io.culver.model.MailServers;
-import io.culver.node.access.ConsoleConfig;
-import io.culver.node.notice.NoticeConfig;
-import io.culver.node.notice.NoticeText;
+import io.culver.node.feature.notice.NoticeConfig;
+import io.culver.node.feature.notice.NoticeText;
+import io.culver.node.frame.access.ConsoleConfig;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.culver.standalone.config;
 
 import io.culver.mailbox.store.ExpiryPeriod;
-import io.culver.node.expiry.ExpiryPeriods;
+import io.culver.node.admin.expiry.ExpiryPeriods;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
 

@@ -1,7 +1,7 @@
 package io.culver.standalone.config;
 
 import io.culver.model.Network;
-import io.culver.node.api.OutsideAddresses;
+import io.culver.node.frame.api.OutsideAddresses;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
 import java.time.Duration;

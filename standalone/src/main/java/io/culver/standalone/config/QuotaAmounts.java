@@ -2,8 +2,8 @@ package io.culver.standalone.config;
 
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
-import io.culver.node.account.QuotaAmount;
-import io.culver.node.api.WrongUsage;
+import io.culver.node.admin.account.QuotaAmount;
+import io.culver.node.frame.api.WrongUsage;
 
 /** Parses the quota limits of the settings: {@code 20G}, {@code 50000}, {@code unlimited}. */
 public final class QuotaAmounts {

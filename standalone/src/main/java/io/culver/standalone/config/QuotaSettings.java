@@ -3,7 +3,7 @@ package io.culver.standalone.config;
 import io.culver.model.QuotaLimits;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
-import io.culver.node.account.QuotaAmount;
+import io.culver.node.admin.account.QuotaAmount;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
 import java.util.List;

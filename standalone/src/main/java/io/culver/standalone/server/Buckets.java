@@ -1,8 +1,8 @@
 package io.culver.standalone.server;
 
 import io.culver.model.DataSize;
-import io.culver.node.objects.access.ObjectsConfig;
-import io.culver.node.objects.domain.ObjectTimes;
+import io.culver.node.feature.bucket.access.ObjectsConfig;
+import io.culver.node.feature.bucket.domain.ObjectTimes;
 import io.culver.standalone.config.BucketSettings;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.ObjectSettings;

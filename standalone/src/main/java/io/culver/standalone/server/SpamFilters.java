@@ -1,8 +1,8 @@
 package io.culver.standalone.server;
 
-import io.culver.node.spam.LearningCommand;
-import io.culver.node.spam.Rspamd;
-import io.culver.node.spam.SpamFilter;
+import io.culver.node.feature.spam.LearningCommand;
+import io.culver.node.feature.spam.Rspamd;
+import io.culver.node.feature.spam.SpamFilter;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.SpamSettings;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.culver.file.PrivateFiles;
-import io.culver.node.backup.DeletionsMeanwhile;
+import io.culver.node.feature.backup.DeletionsMeanwhile;
 import io.culver.storage.cassandra.ClusterSurvey.Member;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
-import io.culver.node.account.QuotaAmount;
+import io.culver.node.admin.account.QuotaAmount;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

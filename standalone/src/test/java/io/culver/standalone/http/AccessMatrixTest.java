@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.http.api.Route;
-import io.culver.node.api.Description;
-import io.culver.node.api.Field;
-import io.culver.node.api.Right;
+import io.culver.node.frame.api.Description;
+import io.culver.node.frame.api.Field;
+import io.culver.node.frame.api.Right;
 import io.culver.standalone.StoreKeys;
 import io.culver.standalone.http.ServedApi.Answer;
 import java.io.IOException;

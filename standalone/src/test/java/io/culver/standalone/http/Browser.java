@@ -3,7 +3,7 @@ package io.culver.standalone.http;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.http.console.frame.Link;
-import io.culver.node.task.AwaitTask;
+import io.culver.node.frame.task.AwaitTask;
 import io.culver.standalone.http.ServedApi.Answer;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.credential.OneTimeCode;
 import io.culver.model.Secret;
-import io.culver.node.access.UseLoginLink;
-import io.culver.node.api.TextForms;
+import io.culver.node.frame.access.UseLoginLink;
+import io.culver.node.frame.api.TextForms;
 import io.culver.standalone.console.LateClock;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.LoginName;
 import io.culver.node.Operations;
-import io.culver.node.api.Field;
+import io.culver.node.frame.api.Field;
 import io.culver.standalone.StoreKeys;
 import io.culver.standalone.operator.ModelledOperationsTest;
 import io.culver.testkit.imap.ImapClient;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.model.LoginName;
-import io.culver.node.api.RecordJson;
-import io.culver.node.api.TextForms;
-import io.culver.node.login.AddAppPassword;
-import io.culver.node.mailbox.ListShares;
+import io.culver.node.admin.login.AddAppPassword;
+import io.culver.node.admin.mailbox.ListShares;
+import io.culver.node.frame.api.RecordJson;
+import io.culver.node.frame.api.TextForms;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.net.ReservedPort;

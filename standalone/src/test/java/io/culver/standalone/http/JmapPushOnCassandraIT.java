@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.node.cluster.ShowCluster;
+import io.culver.node.admin.cluster.ShowCluster;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;

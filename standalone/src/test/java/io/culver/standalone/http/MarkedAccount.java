@@ -18,7 +18,7 @@ import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
-import io.culver.node.access.MakeLoginLink;
+import io.culver.node.frame.access.MakeLoginLink;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;

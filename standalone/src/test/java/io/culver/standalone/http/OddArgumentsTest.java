@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.http.api.Route;
 import io.culver.model.LoginName;
-import io.culver.node.api.Field;
-import io.culver.node.api.TextForms;
+import io.culver.node.frame.api.Field;
+import io.culver.node.frame.api.TextForms;
 import io.culver.standalone.StoreKeys;
 import io.culver.standalone.http.ServedApi.Answer;
 import io.culver.standalone.server.LoggedLines;

@@ -8,7 +8,7 @@ import io.culver.http.console.frame.Link;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.page.Pages;
 import io.culver.model.LoginName;
-import io.culver.node.hold.AddHold;
+import io.culver.node.feature.hold.AddHold;
 import io.culver.standalone.StoreKeys;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.culver.standalone.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.model.LoginName;
-import io.culver.node.access.AddAdministrator;
-import io.culver.node.api.Right;
-import io.culver.node.api.TextForms;
+import io.culver.node.frame.access.AddAdministrator;
+import io.culver.node.frame.api.Right;
+import io.culver.node.frame.api.TextForms;
 import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.culver.node.past.timeline.TimelineLimits;
+import io.culver.node.feature.past.timeline.TimelineLimits;
 import io.culver.standalone.http.ServedApi.Answer;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;

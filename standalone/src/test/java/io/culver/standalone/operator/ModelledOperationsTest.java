@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.node.Operations;
-import io.culver.node.api.Operation;
-import io.culver.node.api.OperationType;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.OperationType;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;

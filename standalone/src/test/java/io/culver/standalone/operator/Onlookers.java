@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.node.Operations;
-import io.culver.node.api.Field;
-import io.culver.node.api.OperationType;
-import io.culver.node.api.TextForms;
+import io.culver.node.frame.api.Field;
+import io.culver.node.frame.api.OperationType;
+import io.culver.node.frame.api.TextForms;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.imap.ImapClient;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.AccountId;
-import io.culver.node.site.SiteStatus;
+import io.culver.node.feature.standby.SiteStatus;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;

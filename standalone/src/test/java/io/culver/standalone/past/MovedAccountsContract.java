@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.culver.model.LoginName;
-import io.culver.node.account.UndeleteAccount;
-import io.culver.node.grpc.OperationsClient;
-import io.culver.node.upkeep.VerifyAccounts;
+import io.culver.node.admin.account.UndeleteAccount;
+import io.culver.node.admin.upkeep.VerifyAccounts;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.standalone.Culver;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;

@@ -1,7 +1,7 @@
 package io.culver.standalone.past;
 
-import io.culver.node.site.ShowSite;
-import io.culver.node.site.SiteStatus;
+import io.culver.node.feature.standby.ShowSite;
+import io.culver.node.feature.standby.SiteStatus;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;

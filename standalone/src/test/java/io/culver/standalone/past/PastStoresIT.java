@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.culver.model.LoginName;
-import io.culver.node.account.UndeleteAccount;
-import io.culver.node.grpc.OperationsClient;
-import io.culver.node.upkeep.VerifyAccounts;
+import io.culver.node.admin.account.UndeleteAccount;
+import io.culver.node.admin.upkeep.VerifyAccounts;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.standalone.EarlierCalls;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.whole.CulverProcess;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.node.hold.AddHold;
+import io.culver.node.feature.hold.AddHold;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;

@@ -4,11 +4,11 @@ import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.model.Network;
-import io.culver.node.api.Operation;
-import io.culver.node.dialogue.ListDialogues;
-import io.culver.node.dialogue.StartDialogue;
-import io.culver.node.dialogue.StopDialogue;
-import io.culver.node.grpc.OperationsClient;
+import io.culver.node.admin.dialogue.ListDialogues;
+import io.culver.node.admin.dialogue.StartDialogue;
+import io.culver.node.admin.dialogue.StopDialogue;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
-import io.culver.node.access.AddAdministrator;
-import io.culver.node.api.TextForms;
+import io.culver.node.frame.access.AddAdministrator;
+import io.culver.node.frame.api.TextForms;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.lmtp.limits.QuestionLimits;
 import io.culver.model.LoginName;
 import io.culver.model.Undelivered;
-import io.culver.node.past.ListUndelivered;
+import io.culver.node.feature.past.ListUndelivered;
 import io.culver.standalone.Culver;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;

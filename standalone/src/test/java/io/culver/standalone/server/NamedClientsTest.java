@@ -10,10 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.node.grpc.OperationsClient;
-import io.culver.node.login.ListHeldLogins;
-import io.culver.node.login.ListLogins;
-import io.culver.node.login.ListSessions;
+import io.culver.node.admin.login.ListHeldLogins;
+import io.culver.node.admin.login.ListLogins;
+import io.culver.node.admin.login.ListSessions;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
 import io.culver.testkit.net.LmtpClient;

@@ -17,7 +17,7 @@ import io.culver.model.LoginName;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.model.login.Identity;
-import io.culver.node.account.SetPassword;
+import io.culver.node.admin.account.SetPassword;
 import io.culver.proto.IdCodec;
 import io.culver.proto.OctetsCodec;
 import io.culver.proto.mailbox.v1.AuthenticateRequest;

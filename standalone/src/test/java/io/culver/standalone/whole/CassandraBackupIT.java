@@ -11,7 +11,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.node.lastbackup.LastBackup;
+import io.culver.node.admin.lastbackup.LastBackup;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ConfigFile;
 import io.culver.standalone.server.Stores;

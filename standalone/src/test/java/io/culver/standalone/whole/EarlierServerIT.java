@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.node.account.AddAccounts;
+import io.culver.node.admin.account.AddAccounts;
 import io.culver.standalone.Culver;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.command.ErrorText;

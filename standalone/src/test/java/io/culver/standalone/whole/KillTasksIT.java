@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
-import io.culver.node.api.StoredFile;
-import io.culver.node.grpc.OperationsClient;
-import io.culver.node.task.AwaitTask;
-import io.culver.node.task.Task;
-import io.culver.node.transfer.ImportMail;
-import io.culver.node.transfer.Imported;
+import io.culver.node.feature.transfer.ImportMail;
+import io.culver.node.feature.transfer.Imported;
+import io.culver.node.frame.api.StoredFile;
+import io.culver.node.frame.grpc.OperationsClient;
+import io.culver.node.frame.task.AwaitTask;
+import io.culver.node.frame.task.Task;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.proof.Proof;

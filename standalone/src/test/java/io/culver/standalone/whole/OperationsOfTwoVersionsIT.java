@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.node.account.AddAccounts;
-import io.culver.node.cluster.ShowCluster;
+import io.culver.node.admin.account.AddAccounts;
+import io.culver.node.admin.cluster.ShowCluster;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.node.access.AddAdministrator;
-import io.culver.node.api.Operation;
-import io.culver.node.api.TextForms;
-import io.culver.node.upkeep.Verified;
-import io.culver.node.upkeep.VerifyAccounts;
+import io.culver.node.admin.upkeep.Verified;
+import io.culver.node.admin.upkeep.VerifyAccounts;
+import io.culver.node.frame.access.AddAdministrator;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.TextForms;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.node.cluster.ShowCluster;
+import io.culver.node.admin.cluster.ShowCluster;
 import io.culver.standalone.Culver;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.bucket.FakeS3;

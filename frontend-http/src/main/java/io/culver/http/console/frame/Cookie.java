@@ -2,7 +2,7 @@ package io.culver.http.console.frame;
 
 import io.culver.http.web.Request;
 import io.culver.http.web.Response;
-import io.culver.node.api.TextForms;
+import io.culver.node.frame.api.TextForms;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.culver.http.console.frame;
 
 import io.culver.http.web.Request;
-import io.culver.node.api.TextForms;
+import io.culver.node.frame.api.TextForms;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.culver.http.console.page;
 import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Form;
 import io.culver.model.QuotaResource;
-import io.culver.node.account.QuotaAmount;
+import io.culver.node.admin.account.QuotaAmount;
 import java.util.Optional;
 
 /** Limits in the fields of forms. */

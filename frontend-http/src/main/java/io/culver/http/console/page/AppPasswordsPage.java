@@ -6,10 +6,10 @@ import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import io.culver.model.Secret;
 import io.culver.model.login.AppPassword;
-import io.culver.node.api.TextForms;
-import io.culver.node.login.AddAppPassword;
-import io.culver.node.login.ListAppPasswords;
-import io.culver.node.login.RevokeAppPassword;
+import io.culver.node.admin.login.AddAppPassword;
+import io.culver.node.admin.login.ListAppPasswords;
+import io.culver.node.admin.login.RevokeAppPassword;
+import io.culver.node.frame.api.TextForms;
 import java.util.List;
 import java.util.Map;
 

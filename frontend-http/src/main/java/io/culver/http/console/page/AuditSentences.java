@@ -2,10 +2,10 @@ package io.culver.http.console.page;
 
 import gg.jte.Content;
 import io.culver.http.console.text.Words;
-import io.culver.node.access.Access;
-import io.culver.node.domain.AuditValue;
-import io.culver.node.domain.DomainAudit;
-import io.culver.node.mailbox.RightLetters;
+import io.culver.node.admin.domain.AuditValue;
+import io.culver.node.admin.domain.DomainAudit;
+import io.culver.node.admin.mailbox.RightLetters;
+import io.culver.node.frame.access.Access;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.culver.http.console.page;
 import io.culver.http.console.frame.Cookie;
 import io.culver.http.web.Request;
 import io.culver.http.web.Response;
-import io.culver.node.access.EndSingleSignOn;
+import io.culver.node.frame.access.EndSingleSignOn;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.culver.http.console.page;
 
 import gg.jte.Content;
 import io.culver.http.console.text.Words;
-import io.culver.node.figures.Hour;
-import io.culver.node.figures.ShowFigures;
+import io.culver.node.admin.figures.Hour;
+import io.culver.node.admin.figures.ShowFigures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.culver.http.console.page;
 
-import io.culver.node.login.Device;
-import io.culver.node.past.ChangeAuthor;
-import io.culver.node.past.ListActivity;
+import io.culver.node.admin.login.Device;
+import io.culver.node.feature.past.ChangeAuthor;
+import io.culver.node.feature.past.ListActivity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,25 +1,25 @@
 package io.culver.http.console.page;
 
 import io.culver.http.console.frame.Visit;
-import io.culver.node.access.ListAdministrators;
-import io.culver.node.account.ShowAccount;
-import io.culver.node.api.Operation;
-import io.culver.node.cluster.ShowCluster;
-import io.culver.node.domain.ListDomains;
-import io.culver.node.domain.ShowDomainAudit;
-import io.culver.node.event.ListReceivers;
-import io.culver.node.group.ListGroups;
-import io.culver.node.hold.ListHolds;
-import io.culver.node.listing.FindAccounts;
-import io.culver.node.listing.ListAccounts;
-import io.culver.node.login.ListAppPasswords;
-import io.culver.node.login.ListLogins;
-import io.culver.node.login.ShowSecondFactor;
-import io.culver.node.mailbox.ListShares;
-import io.culver.node.past.ShowTimeline;
-import io.culver.node.sieve.ListRules;
-import io.culver.node.sieve.ShowAbsence;
-import io.culver.node.task.ListTasks;
+import io.culver.node.admin.account.ShowAccount;
+import io.culver.node.admin.cluster.ShowCluster;
+import io.culver.node.admin.domain.ListDomains;
+import io.culver.node.admin.domain.ShowDomainAudit;
+import io.culver.node.admin.group.ListGroups;
+import io.culver.node.admin.listing.FindAccounts;
+import io.culver.node.admin.listing.ListAccounts;
+import io.culver.node.admin.login.ListAppPasswords;
+import io.culver.node.admin.login.ListLogins;
+import io.culver.node.admin.login.ShowSecondFactor;
+import io.culver.node.admin.mailbox.ListShares;
+import io.culver.node.admin.sieve.ListRules;
+import io.culver.node.admin.sieve.ShowAbsence;
+import io.culver.node.feature.hold.ListHolds;
+import io.culver.node.feature.past.ShowTimeline;
+import io.culver.node.feature.webhook.ListReceivers;
+import io.culver.node.frame.access.ListAdministrators;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.task.ListTasks;
 import java.util.List;
 
 /** The pages that a caller may use. */

@@ -8,10 +8,10 @@ import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
-import io.culver.node.access.LogIn;
-import io.culver.node.account.ChangeOwnPassword;
-import io.culver.node.account.SetPassword;
-import io.culver.node.api.TextForms;
+import io.culver.node.admin.account.ChangeOwnPassword;
+import io.culver.node.admin.account.SetPassword;
+import io.culver.node.frame.access.LogIn;
+import io.culver.node.frame.api.TextForms;
 import java.util.Optional;
 
 /** The form of the template {@code password}, which several pages have. */

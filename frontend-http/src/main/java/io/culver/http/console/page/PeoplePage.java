@@ -3,7 +3,7 @@ package io.culver.http.console.page;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
-import io.culver.node.listing.FindAccounts;
+import io.culver.node.admin.listing.FindAccounts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

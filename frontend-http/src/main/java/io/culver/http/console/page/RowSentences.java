@@ -4,8 +4,8 @@ import gg.jte.Content;
 import io.culver.http.console.text.Words;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
-import io.culver.node.past.HistoryChange;
-import io.culver.node.past.TimelineRow;
+import io.culver.node.feature.past.HistoryChange;
+import io.culver.node.feature.past.TimelineRow;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.culver.http.console.page;
 import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Visit;
 import io.culver.model.MailException;
-import io.culver.node.group.ShowAddress;
+import io.culver.node.admin.group.ShowAddress;
 import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.stream.Stream;

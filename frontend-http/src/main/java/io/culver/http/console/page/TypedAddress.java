@@ -6,8 +6,8 @@ import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.node.domain.ShowDomain;
-import io.culver.node.listing.ListAccounts;
+import io.culver.node.admin.domain.ShowDomain;
+import io.culver.node.admin.listing.ListAccounts;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Form;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Request;
-import io.culver.node.api.StoredFile;
+import io.culver.node.frame.api.StoredFile;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;

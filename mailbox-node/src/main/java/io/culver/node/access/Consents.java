@@ -1,8 +1,0 @@
-package io.culver.node.access;
-
-import io.culver.model.AccountId;
-
-/** The users who let support see their senders and subjects. */
-public interface Consents {
-    boolean isGiven(AccountId account);
-}

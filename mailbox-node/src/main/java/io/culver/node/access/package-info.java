@@ -1,5 +1,0 @@
-/** Who may do what: administrators, logins to the console, and the check of each call. */
-@NullMarked
-package io.culver.node.access;
-
-import org.jspecify.annotations.NullMarked;

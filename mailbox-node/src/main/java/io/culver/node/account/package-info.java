@@ -1,5 +1,0 @@
-/** Accounts with their names, passwords and settings. */
-@NullMarked
-package io.culver.node.account;
-
-import org.jspecify.annotations.NullMarked;

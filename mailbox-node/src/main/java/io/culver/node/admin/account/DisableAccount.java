@@ -1,0 +1,41 @@
+package io.culver.node.admin.account;
+
+import io.culver.model.LoginName;
+import io.culver.model.Release;
+import io.culver.node.frame.api.Argument;
+import io.culver.node.frame.api.Audit;
+import io.culver.node.frame.api.Call;
+import io.culver.node.frame.api.Description;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.Output;
+import io.culver.node.frame.api.Right;
+
+/** Fails with {@code NO_SUCH_ACCOUNT}. */
+@Description(
+        name = "account disable",
+        right = Right.ACCOUNTS,
+        needs = Release.V0_2,
+        givesNoAccess = true,
+        text = {
+            "Refuses all logins to an account, and ends its sessions.",
+            "Its mail is kept until the account is enabled or deleted."
+        })
+public record DisableAccount(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account)
+        implements Operation<AccountTopic, Operation.Done> {
+    @Override
+    public Audit audit() {
+        return Audit.of("disable-account").withAccount(account);
+    }
+
+    @Override
+    public Done run(Call<AccountTopic> on) {
+        on.accounts().setDisabled(account, true);
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line("account %s disabled", account);
+    }
+}

@@ -1,0 +1,64 @@
+package io.culver.node.admin.account;
+
+import io.culver.accounts.password.HashSchemes;
+import io.culver.accounts.password.Passwords;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.NewAccount;
+import io.culver.node.frame.api.Audit;
+import io.culver.node.frame.api.Call;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Sets the passwords of a file that the caller may set. */
+final class NewPasswords implements FileRun.Step {
+    private final Call<AccountTopic> on;
+    private final long done;
+    private final AtomicLong changed = new AtomicLong();
+
+    /**
+     * @param done lines that an earlier attempt has worked on; their users may have chosen new
+     *     passwords since
+     */
+    NewPasswords(Call<AccountTopic> on, long done) {
+        this.on = on;
+        this.done = done;
+    }
+
+    long changed() {
+        return changed.get();
+    }
+
+    @Override
+    public void take(long line, NewAccount account) {
+        LoginName login = account.login();
+        on.topic().access().requireAccount(on.caller(), login, true);
+        AccountId id = on.accounts().find(login);
+        if (on.caller().owns(id)) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED, "your own password cannot be set by a file");
+        }
+        if (line <= done) {
+            Passwords.check(HashSchemes.unwrap(account.credential()));
+        } else {
+            // The lines of a file run on threads of their own, which do not know the caller.
+            var _ =
+                    on.onBehalf(() -> {
+                        on.accounts().setPassword(login, account.credential());
+                        return id;
+                    });
+            log(login, "");
+        }
+        changed.incrementAndGet();
+    }
+
+    @Override
+    public void refused(LoginName account, String reason) {
+        log(account, reason);
+    }
+
+    private void log(LoginName account, String reason) {
+        Audit.of("set-password").withAccount(account).log(on.caller(), reason);
+    }
+}

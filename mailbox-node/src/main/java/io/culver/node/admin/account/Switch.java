@@ -1,0 +1,7 @@
+package io.culver.node.admin.account;
+
+/** A setting that is on or off. */
+public enum Switch {
+    ON,
+    OFF
+}

@@ -1,0 +1,96 @@
+package io.culver.node.admin.cluster;
+
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.round.Round;
+import io.culver.mailbox.watch.Watches;
+import io.culver.node.admin.lastbackup.LastBackup;
+import io.culver.node.feature.bucket.BucketTopic;
+import io.culver.node.feature.bucket.ObjectCommands;
+import io.culver.node.feature.hold.store.HoldStore;
+import io.culver.node.frame.api.Caller;
+import io.culver.node.frame.api.Commands;
+import io.culver.node.frame.api.Surroundings;
+import io.culver.node.frame.api.Topic;
+import io.culver.node.frame.task.OpenTasks;
+import io.culver.node.frame.task.TaskTopic;
+import io.culver.storage.StoreLayout;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The state of the cluster. */
+public record ClusterTopic(
+        Peers peers,
+        Watches watches,
+        Supplier<StoreLayout> layout,
+        StoreCopy copy,
+        HoldStore holds,
+        Surroundings process,
+        Function<Caller, OpenTasks> openTasks,
+        Optional<ObjectCommands> objects,
+        Supplier<Optional<Instant>> lastBackup,
+        Optional<UntunedTables> untuned,
+        HealthCheck health)
+        implements Topic {
+    public static final Commands<ClusterTopic> COMMANDS =
+            new Commands<>(
+                    List.of(
+                            AdoptStore.class,
+                            CheckCluster.class,
+                            ShowCluster.class,
+                            ShowOutage.class,
+                            TuneTables.class),
+                    Map.of("cluster", "Shows the state of the cluster."));
+
+    public static ClusterTopic of(
+            MailboxService core, Surroundings process, TaskTopic tasks, BucketTopic objects) {
+
+        return new ClusterTopic(
+                core.node().peers(),
+                core.watches(),
+                core.mail().store().layout(),
+                core.copy(),
+                new HoldStore(
+                        core.accounts().store().registry(),
+                        core.mail().store().positions(),
+                        core.node().clock()),
+                process,
+                tasks::openFor,
+                objects.configured(),
+                () -> LastBackup.of(core.accounts().store().registry()).map(LastBackup::begun),
+                core.mail()
+                        .store()
+                        .blobs()
+                        .compaction()
+                        .map(it -> new UntunedTables(it, core.node().meters())),
+                healthOf(core, process, objects.configured()));
+    }
+
+    @Override
+    public List<Round> rounds() {
+        return untuned.map(UntunedTables::round).stream().toList();
+    }
+
+    private static HealthCheck healthOf(
+            MailboxService core, Surroundings process, Optional<ObjectCommands> objects) {
+        Clock clock = core.node().clock();
+        AccountDirectory directory = core.accounts().store().directory();
+        var probe = new StoreProbe(it -> directory.findQuickly(it), core.threads());
+        var check =
+                new HealthCheck(
+                        process,
+                        new StoreWatch(probe, core.threads(), clock),
+                        core.mail().store().layout(),
+                        () -> objects.flatMap(ObjectCommands::trouble).isPresent(),
+                        clock);
+        check.register(core.node().meters());
+        return check;
+    }
+}

@@ -1,0 +1,84 @@
+package io.culver.node.admin.cluster;
+
+import io.culver.model.Version;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Whether users are served, and what is missing.
+ *
+ * @param faults worst first
+ * @param processes those that are connected to the node, by role and name; empty in a process with
+ *     all roles
+ */
+public record Health(Verdict verdict, List<Shortfall> faults, List<RunningProcess> processes) {
+    /** The code is the exit code of the command, and the value of the metric. */
+    public enum Verdict {
+        OK(0, "users are served, and nothing is missing"),
+        DEGRADED(1, "users are served, but a part is missing"),
+        DOWN(2, "users are not served"),
+        UNKNOWN(3, "this node is starting or stopping, or does not know all processes; try again");
+
+        private final int code;
+        private final String meaning;
+
+        Verdict(int code, String meaning) {
+            this.code = code;
+            this.meaning = meaning;
+        }
+
+        public int code() {
+            return code;
+        }
+
+        String line() {
+            return name() + ": " + meaning;
+        }
+    }
+
+    /**
+     * Something that is missing.
+     *
+     * @param part a role, {@code store}, {@code cassandra} for its nodes, or {@code bucket}
+     * @param since when the node noticed it; absent if it has been so since the node's start
+     * @param lost the names of those that have vanished without stopping
+     */
+    public record Shortfall(
+            String part, int present, int expected, Optional<Instant> since, List<String> lost) {
+        static final String STORE = "store";
+
+        boolean isOutage() {
+            return present == 0 && Set.of(STORE, "mailbox", "frontend-imap", "lmtp").contains(part);
+        }
+
+        String line() {
+            String state =
+                    switch (part) {
+                        case STORE -> "does not respond";
+                        case "bucket" -> "paused";
+                        default -> present + " of " + expected;
+                    };
+            return part
+                    + ": "
+                    + state
+                    + since.map(it -> " since " + it.truncatedTo(ChronoUnit.SECONDS)).orElse("")
+                    + (lost.isEmpty() ? "" : "; lost: " + String.join(", ", lost));
+        }
+    }
+
+    /**
+     * A process.
+     *
+     * @param name that of its machine or pod; before 0.6, its address
+     * @param version absent before 0.6
+     */
+    public record RunningProcess(String role, String name, Optional<Version> version) {
+        String line() {
+            return "process %s %s: %s"
+                    .formatted(role, name, version.map(Version::toString).orElse("before 0.6"));
+        }
+    }
+}

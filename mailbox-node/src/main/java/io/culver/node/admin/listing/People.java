@@ -1,0 +1,169 @@
+package io.culver.node.admin.listing;
+
+import io.culver.accounts.hosting.DirectoryWatcher;
+import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.NameList;
+import io.culver.accounts.store.Registry;
+import io.culver.model.AccountId;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.MailException;
+import io.culver.node.frame.api.Table;
+import java.text.Normalizer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The names of the people who have accounts, and an index of their words: one for each domain, and
+ * one for all. The index may have more than is true, so the rows decide.
+ */
+public record People(Registry registry, HostedDomains domains) implements DirectoryWatcher {
+    private static final Logger log = LoggerFactory.getLogger(People.class);
+
+    /**
+     * Letters by which the index of all domains is divided, and so the shortest word that is found.
+     */
+    private static final int INITIALS = 2;
+
+    /** Of one name. */
+    private static final int WORDS = 6;
+
+    private static final int SECTIONS = 8;
+
+    public record Person(String name) {}
+
+    public Optional<String> nameOf(AccountId account) {
+        return table(account).findIfSound(account.toString()).map(Person::name);
+    }
+
+    void setName(DirectoryEntry entry, Optional<String> name) {
+        Optional<String> before = nameOf(entry.account());
+        index(entry, words(name), NameList::add);
+        var _ = table(entry.account()).deleteIfDamaged(entry.account().toString());
+        var _ =
+                table(entry.account())
+                        .update(entry.account().toString(), _ -> name.map(Person::new));
+        index(
+                entry,
+                words(before).stream().filter(it -> !words(name).contains(it)).toList(),
+                NameList::delete);
+    }
+
+    /** Removes what an interrupted deletion has left in the index. */
+    void unlist(DirectoryEntry deleted) {
+        index(deleted, words(nameOf(deleted.account())), NameList::delete);
+    }
+
+    @Override
+    public Consumer<Boolean> changing(
+            Optional<DirectoryEntry> before, Optional<DirectoryEntry> after) {
+        if (before.map(DirectoryEntry::login).equals(after.map(DirectoryEntry::login))) {
+            return _ -> {};
+        }
+        List<String> words = words(nameOf(before.or(() -> after).orElseThrow().account()));
+        after.ifPresent(it -> index(it, words, NameList::add));
+        return isMade -> {
+            try {
+                before.filter(_ -> isMade).ifPresent(it -> index(it, words, NameList::delete));
+            } catch (MailException failure) {
+                log.atDebug()
+                        .setCause(failure)
+                        .log("Index of people keeps a former name; searches skip it");
+            }
+        };
+    }
+
+    private void index(
+            DirectoryEntry entry, List<String> words, BiConsumer<NameList, String> change) {
+        for (String word : words) {
+            String key = word + " " + entry.login() + " " + entry.account();
+            change.accept(ofAll(word), key);
+            domains.domainOf(entry.login()).ifPresent(it -> change.accept(of(it), key));
+        }
+    }
+
+    /**
+     * Accounts whose person has a word that begins with each word of the text. Reads a bounded
+     * number.
+     *
+     * @param within empty for all domains
+     */
+    List<DirectoryEntry> find(String text, List<DomainName> within) {
+        List<String> wanted = words(Optional.of(text));
+        if (wanted.isEmpty() || text.contains("@")) {
+            return List.of();
+        }
+        // The rarest word has the fewest candidates.
+        List<String> keys =
+                wanted.stream()
+                        .map(word -> keysBeginningWith(word, within))
+                        .min(Comparator.comparingInt(List::size))
+                        .orElseThrow();
+        return keys.stream()
+                .map(it -> it.split(" ", -1))
+                .filter(it -> matches(new AccountId(UUID.fromString(it[2])), wanted))
+                .flatMap(it ->
+                        domains
+                                .directory()
+                                .findQuickly(new LoginName(it[1]))
+                                .filter(entry -> entry.account().toString().equals(it[2]))
+                                .stream())
+                .distinct()
+                .limit(ListingLimits.PEOPLE)
+                .toList();
+    }
+
+    private List<String> keysBeginningWith(String word, List<DomainName> within) {
+        List<NameList> indexes =
+                within.isEmpty()
+                        ? List.of(ofAll(word))
+                        : within.stream()
+                                .limit(ListingLimits.GUESSED_DOMAINS)
+                                .map(this::of)
+                                .toList();
+        return NameList.merged(indexes, word)
+                .takeWhile(key -> key.startsWith(word))
+                .limit(ListingLimits.SCANNED)
+                .toList();
+    }
+
+    private boolean matches(AccountId account, List<String> wanted) {
+        List<String> own = words(nameOf(account));
+        return wanted.stream().allMatch(word -> own.stream().anyMatch(it -> it.startsWith(word)));
+    }
+
+    /** In lower case, and without accents. */
+    private static List<String> words(Optional<String> name) {
+        return Stream.of(
+                        Normalizer.normalize(name.orElse(""), Normalizer.Form.NFKD)
+                                .toLowerCase(Locale.ROOT)
+                                .replaceAll("\\p{M}", "")
+                                .split("[^\\p{L}\\p{N}]+", -1))
+                .filter(it -> it.codePointCount(0, it.length()) >= INITIALS)
+                .distinct()
+                .limit(WORDS)
+                .toList();
+    }
+
+    private NameList ofAll(String word) {
+        String letters = word.substring(0, word.offsetByCodePoints(0, INITIALS));
+        return new NameList(registry, part -> ListingSections.PEOPLE.at(letters, part), SECTIONS);
+    }
+
+    private NameList of(DomainName domain) {
+        return new NameList(registry, part -> ListingSections.PEOPLE_OF.at(domain, part), SECTIONS);
+    }
+
+    private Table<Person> table(AccountId account) {
+        return new Table<>(registry, ListingSections.PERSON.of(account), Person.class);
+    }
+}

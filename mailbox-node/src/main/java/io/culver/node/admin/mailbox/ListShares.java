@@ -1,0 +1,155 @@
+package io.culver.node.admin.mailbox;
+
+import io.culver.accounts.directory.Groups;
+import io.culver.accounts.store.SharingRecords;
+import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.Permissions;
+import io.culver.model.AccountId;
+import io.culver.model.AclIdentifier;
+import io.culver.model.Actor;
+import io.culver.model.ListedMailbox;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MailboxName;
+import io.culver.node.frame.api.Argument;
+import io.culver.node.frame.api.Audit;
+import io.culver.node.frame.api.Call;
+import io.culver.node.frame.api.Description;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.Output;
+import io.culver.node.frame.api.Paged;
+import io.culver.node.frame.api.Right;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/** Administrators of some domains do not get what other domains share with the account. */
+@Description(
+        name = "mailbox shares",
+        right = Right.MAIL,
+        reads = true,
+        users = true,
+        takesLong = true,
+        text = "Lists what an account shares with whom, and what others share with it.")
+public record ListShares(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,
+        @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
+        implements Operation<MailboxTopic, ListShares.Listed>, Paged {
+
+    /**
+     * Pages have first all that is given, then all that is received.
+     *
+     * @param senders who may send under the account's addresses; on the first page
+     */
+    public record Listed(
+            List<Share> given,
+            List<Received> received,
+            List<LoginName> senders,
+            Optional<String> next,
+            List<KeyedRight> keyed) {}
+
+    /** A mailbox of another account, with the rights that all entries together give. */
+    public record Received(LoginName owner, MailboxName mailbox, RightLetters rights) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("list-shares").withAccount(account);
+    }
+
+    @Override
+    public Listed run(Call<MailboxTopic> on) {
+        int size = pageSize();
+        var own = new Mailboxes(on, account);
+        NavigableMap<String, Record> page = new TreeMap<>();
+        BiConsumer<String, Record> add =
+                (key, entry) -> {
+                    if (key.compareTo(after.orElse("")) > 0) {
+                        page.put(key, entry);
+                    }
+                };
+        Predicate<AclIdentifier.User> hasNewHolder = Share.newHoldersIn(on.directory());
+        for (MailboxState mailbox : own.current().mailboxes()) {
+            List<Share> shares = Share.allOf(mailbox, hasNewHolder);
+            for (int i = 0; i < shares.size(); i++) {
+                // The key is shown, so it has no name that the caller may not see.
+                add.accept(
+                        "given " + mailbox.name() + "\t" + HexFormat.of().toHexDigits((short) i),
+                        shares.get(i));
+            }
+        }
+        if (page.size() <= size) {
+            addReceived(on, own.account(), add, () -> page.size() > size);
+        }
+        List<String> keys = page.keySet().stream().limit(size).toList();
+        List<Record> entries = keys.stream().map(page::get).toList();
+        return new Listed(
+                only(Share.class, entries),
+                only(Received.class, entries),
+                after.isEmpty() ? on.topic().delegates().given(own.account()) : List.of(),
+                page.size() > size ? Optional.of(keys.getLast()) : Optional.empty(),
+                after.isEmpty()
+                        ? KeyedRight.allOf(account, on).keySet().stream().limit(Paged.MOST).toList()
+                        : List.of());
+    }
+
+    /** Reads one owner after the other, and only those that the page needs. */
+    private void addReceived(
+            Call<MailboxTopic> on,
+            AccountId user,
+            BiConsumer<String, Record> add,
+            BooleanSupplier isFull) {
+        Groups.Sharing sharing = on.topic().identifiers().sharing(user);
+        NavigableMap<String, SharingRecords.Owner> owners = new TreeMap<>();
+        sharing.owners().stream()
+                .filter(it ->
+                        on.caller().owns(user) || on.topic().access().has(on.caller(), it.login()))
+                .forEach(it -> owners.put("received " + it.login() + " ", it));
+        var guest = new Actor.Guest(user, sharing.groups());
+        String from = after.orElse("");
+        owners.forEach((prefix, owner) -> {
+            if ((prefix.compareTo(from) > 0 || from.startsWith(prefix)) && !isFull.getAsBoolean()) {
+                listed(on, owner.account(), guest)
+                        .forEach(it ->
+                                add.accept(
+                                        prefix + it.name(),
+                                        new Received(
+                                                owner.login(),
+                                                it.name(),
+                                                RightLetters.of(it.rights()))));
+            }
+        });
+    }
+
+    private static List<ListedMailbox> listed(Call<MailboxTopic> on, AccountId owner, Actor guest) {
+        try {
+            return new Permissions(on.topic().owners().owner(owner).currentOutline(), guest).list();
+        } catch (MailException failure) {
+            if (failure.error() != MailError.NO_SUCH_ACCOUNT) {
+                throw failure;
+            }
+            return List.of(); // its record is left over
+        }
+    }
+
+    private static <T> List<T> only(Class<T> type, List<Record> entries) {
+        return entries.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    @Override
+    public void print(Listed listed, Output out) {
+        listed.keyed().forEach(it -> out.line("%s", it.line()));
+        listed.senders().forEach(it -> out.line("%s may send as %s", it, account));
+        listed.given()
+                .forEach(it -> out.line("%s: %s for %s", it.mailbox(), it.rights(), it.with()));
+        listed.given().forEach(it -> it.noteNewHolder(out));
+        listed.received()
+                .forEach(it -> out.line("%s: %s from %s", it.mailbox(), it.rights(), it.owner()));
+    }
+}

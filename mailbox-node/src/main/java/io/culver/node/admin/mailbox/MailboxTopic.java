@@ -1,0 +1,80 @@
+package io.culver.node.admin.mailbox;
+
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.model.AccountId;
+import io.culver.node.feature.jmap.send.Delegates;
+import io.culver.node.frame.access.Access;
+import io.culver.node.frame.access.AccessTopic;
+import io.culver.node.frame.access.OwnPassword;
+import io.culver.node.frame.api.Commands;
+import io.culver.node.frame.api.Topic;
+import io.culver.node.frame.audit.AccessTrail;
+import java.util.List;
+import java.util.Map;
+
+/** Mailboxes, and who shares them. */
+public record MailboxTopic(
+        AccountOwners owners,
+        AclIdentifiers identifiers,
+        Access access,
+        OwnPassword ownPassword,
+        GivenShares given,
+        Delegates delegates,
+        AccessTrail trail)
+        implements Topic {
+    public static final Commands<MailboxTopic> COMMANDS =
+            new Commands<>(
+                    List.of(
+                            ChangeSender.class,
+                            CreateMailbox.class,
+                            DeleteMailbox.class,
+                            ListMailboxes.class,
+                            ListShares.class,
+                            RenameMailbox.class,
+                            RevokeRight.class,
+                            SetMailboxSeen.class,
+                            SetMailboxUse.class,
+                            ShareMailbox.class,
+                            ShowMailboxRights.class),
+                    Map.of(
+                            "mailbox",
+                            "Lists, changes and shares mailboxes, and sets which one is for sent mail and the like."));
+
+    public static MailboxTopic of(MailboxService core, AccessTopic access, AccessTrail trail) {
+
+        return new MailboxTopic(
+                core.mail().owners(),
+                core.mail().identifiers(),
+                access.access(),
+                access.ownPassword(),
+                givenShares(core),
+                new Delegates(
+                        core.accounts().store().registry(),
+                        core.accounts().store().directory(),
+                        core.accounts().names()),
+                trail);
+    }
+
+    public static GivenShares givenShares(MailboxService core) {
+        return new GivenShares(
+                core.mail().owners(),
+                core.accounts().store().sharing(),
+                core.copy(),
+                core.threads());
+    }
+
+    @Override
+    public void forget(AccountId account) {
+        given.end(account);
+    }
+
+    @Override
+    public void erase(DirectoryEntry account) {
+        if (!given.copy().isHeld()) { // a standby gets the rows from its primary
+            delegates.forget(account.account());
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.culver.node.admin.mailbox;
+
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.domain.MailboxState;
+import io.culver.model.AccountId;
+import io.culver.model.AclEntry;
+import io.culver.model.AclIdentifier;
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
+import io.culver.node.frame.api.Output;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * An entry of a mailbox's access control list: for a user, for a group, or else for anyone.
+ *
+ * @param negative whether they lose these rights, even if other entries give them
+ */
+public record Share(
+        MailboxName mailbox,
+        Optional<LoginName> user,
+        Optional<GroupName> group,
+        boolean anyone,
+        boolean negative,
+        RightLetters rights,
+        boolean nameHasNewHolder) {
+    static List<Share> allOf(MailboxState mailbox) {
+        return allOf(mailbox, _ -> false);
+    }
+
+    static List<Share> allOf(MailboxState mailbox, Predicate<AclIdentifier.User> hasNewHolder) {
+        return mailbox.acl().entries().stream()
+                .map(it -> of(mailbox.name(), it, hasNewHolder))
+                .toList();
+    }
+
+    /**
+     * Finds entries whose name belongs to another account than their rights do. Reads each name
+     * once.
+     */
+    static Predicate<AclIdentifier.User> newHoldersIn(AccountDirectory directory) {
+        Map<LoginName, Optional<AccountId>> holders = new HashMap<>();
+        return user -> {
+            Optional<AccountId> holder =
+                    holders.computeIfAbsent(
+                            user.login(),
+                            it -> directory.findQuickly(it).map(DirectoryEntry::account));
+            return holder.isPresent() && !holder.equals(user.account());
+        };
+    }
+
+    /** Programs read the lines of a list, so this is a note beside them. */
+    void noteNewHolder(Output out) {
+        if (nameHasNewHolder) {
+            out.note(
+                    "%s: the entry for %s does not apply to the account that has this name now"
+                            .formatted(mailbox, with()));
+        }
+    }
+
+    private static Share of(
+            MailboxName mailbox, AclEntry entry, Predicate<AclIdentifier.User> hasNewHolder) {
+        AclIdentifier whom = entry.identifier();
+        return new Share(
+                mailbox,
+                whom instanceof AclIdentifier.User it ? Optional.of(it.login()) : Optional.empty(),
+                whom instanceof AclIdentifier.Group it ? Optional.of(it.group()) : Optional.empty(),
+                whom instanceof AclIdentifier.Anyone,
+                entry.isNegative(),
+                RightLetters.of(entry.rights()),
+                whom instanceof AclIdentifier.User it && hasNewHolder.test(it));
+    }
+
+    /** As {@link ShareMailbox} takes it. */
+    public Grantee with() {
+        String name =
+                user.or(() -> group.map(GroupName::identifier))
+                        .map(LoginName::value)
+                        .orElse(AclIdentifier.ANYONE);
+        return new Grantee((negative ? AclEntry.NEGATIVE : "") + name);
+    }
+}

@@ -1,0 +1,116 @@
+package io.culver.node.admin.mailbox;
+
+import io.culver.accounts.directory.Groups;
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.model.AccountId;
+import io.culver.model.AclIdentifier;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MailboxName;
+import io.culver.model.Release;
+import io.culver.model.RightsChange;
+import io.culver.model.Secret;
+import io.culver.node.frame.access.OwnPassword;
+import io.culver.node.frame.api.Argument;
+import io.culver.node.frame.api.Audit;
+import io.culver.node.frame.api.Call;
+import io.culver.node.frame.api.Description;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.Output;
+import io.culver.node.frame.api.Right;
+import java.util.Optional;
+
+/**
+ * Fails with {@code NO_SUCH_MAILBOX}, {@code NO_SUCH_ACCOUNT} or {@code LIMIT}; {@code CANNOT} for
+ * the owner. Users do not learn whether a name has an account.
+ */
+@Description(
+        name = "mailbox share",
+        right = Right.ACCOUNTS,
+        needs = Release.V0_2,
+        users = true,
+        byLink = true,
+        text = "Lets another user, a group or everybody use mailboxes.")
+public record ShareMailbox(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "MAILBOX", text = "Existing mailboxes.", repeats = true)
+                MailboxName mailbox,
+        @Argument(
+                        option = "--with",
+                        label = "USER",
+                        text = "A login name, $ and the name of a group, or anyone.")
+                Grantee with,
+        @Argument(
+                        option = "--rights",
+                        label = "RIGHTS",
+                        text =
+                                "Letters of RFC 4314, such as lrs to read, or lrswite to"
+                                        + " write, too. They replace those that the user has;"
+                                        + " \"\" takes all.")
+                RightLetters rights,
+        @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
+        implements Operation<MailboxTopic, Operation.Done> {
+
+    @Override
+    public Audit audit() {
+        return Audit.of("set-acl").withAccount(account);
+    }
+
+    @Override
+    public Done run(Call<MailboxTopic> on) {
+        var mailboxes = new Mailboxes(on, account);
+        AccountState state = mailboxes.current();
+        var _ = state.requireMailbox(mailbox);
+        AclIdentifiers identifiers = on.topic().identifiers();
+        AclIdentifier identifier = identifiers.find(mailboxes.account(), with.name());
+        if (!rights.rights().isEmpty()) {
+            if (Grantee.isChosenByAdministrator(on.caller())) {
+                requireExisting(identifier);
+            } else {
+                requireAllowedToUsers(identifier, identifiers.groups(), mailboxes.account());
+            }
+        }
+        // Fewer negative rights are more access.
+        boolean needsProof =
+                with.isNegative() ? on.caller().isByLink() : !rights.rights().isEmpty();
+        if (needsProof) {
+            on.topic()
+                    .ownPassword()
+                    .require(on.caller(), on.accounts().names().entry(account), presentPassword);
+        }
+        var request =
+                new Request.SetAcl(
+                        mailbox,
+                        identifier,
+                        with.isNegative(),
+                        new RightsChange.Replace(rights.rights()));
+        identifiers.change(request, mailboxes.account(), account, state, mailboxes::change);
+        return new Done();
+    }
+
+    private static void requireExisting(AclIdentifier identifier) {
+        if (identifier instanceof AclIdentifier.User user && user.account().isEmpty()) {
+            throw new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
+        }
+    }
+
+    private void requireAllowedToUsers(AclIdentifier identifier, Groups groups, AccountId user) {
+        boolean isAllowed =
+                switch (identifier) {
+                    case AclIdentifier.User _ -> true;
+                    case AclIdentifier.Group(var group) -> groups.of(user).contains(group);
+                    case AclIdentifier.Anyone _ -> false;
+                };
+        if (!isAllowed && !with.isNegative()) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "users can share only with other users and with their own groups");
+        }
+    }
+
+    @Override
+    public void print(Done done, Output out) {}
+}

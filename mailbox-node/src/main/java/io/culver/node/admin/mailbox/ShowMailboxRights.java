@@ -1,0 +1,47 @@
+package io.culver.node.admin.mailbox;
+
+import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
+import io.culver.node.frame.api.Argument;
+import io.culver.node.frame.api.Audit;
+import io.culver.node.frame.api.Call;
+import io.culver.node.frame.api.Description;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.Output;
+import io.culver.node.frame.api.Right;
+import java.util.List;
+
+/** Fails with {@code NO_SUCH_MAILBOX}. */
+@Description(
+        name = "mailbox rights",
+        right = Right.MAIL,
+        reads = true,
+        users = true,
+        text = "Shows who else can use a mailbox.")
+public record ShowMailboxRights(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "MAILBOX", text = "An existing mailbox.") MailboxName mailbox)
+        implements Operation<MailboxTopic, ShowMailboxRights.Shown> {
+
+    /** The access control list. */
+    public record Shown(List<Share> shares) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("acl").withAccount(account);
+    }
+
+    @Override
+    public Shown run(Call<MailboxTopic> on) {
+        return new Shown(
+                Share.allOf(
+                        new Mailboxes(on, account).current().requireMailbox(mailbox),
+                        Share.newHoldersIn(on.directory())));
+    }
+
+    @Override
+    public void print(Shown shown, Output out) {
+        shown.shares().forEach(it -> out.line("%s %s", it.with(), it.rights()));
+        shown.shares().forEach(it -> it.noteNewHolder(out));
+    }
+}

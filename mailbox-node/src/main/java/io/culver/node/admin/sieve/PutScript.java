@@ -1,0 +1,54 @@
+package io.culver.node.admin.sieve;
+
+import io.culver.model.LoginName;
+import io.culver.model.Release;
+import io.culver.model.Secret;
+import io.culver.model.sieve.ScriptName;
+import io.culver.model.sieve.ScriptText;
+import io.culver.node.frame.access.OwnPassword;
+import io.culver.node.frame.api.Argument;
+import io.culver.node.frame.api.Audit;
+import io.culver.node.frame.api.Call;
+import io.culver.node.frame.api.Description;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.Output;
+import io.culver.node.frame.api.Right;
+import java.util.Optional;
+
+/** Fails with {@code INVALID}, {@code TOO_BIG} or {@code LIMIT}. */
+@Description(
+        name = "sieve put",
+        right = Right.CONTENT,
+        needs = Release.V0_2,
+        users = true,
+        byLink = true,
+        text = "Adds or replaces a script.")
+public record PutScript(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "SCRIPT", text = "The name of the script.") ScriptName name,
+        @Argument(label = "FILE", text = "The script, in UTF-8.") ScriptText script,
+        @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
+        implements Operation<SieveTopic, Operation.Done> {
+
+    @Override
+    public Audit audit() {
+        return Audit.of("set-metadata").withAccount(account);
+    }
+
+    @Override
+    public Done run(Call<SieveTopic> on) {
+        var scripts = new StoredScripts(on, account);
+        String text = SieveText.valid(script);
+        on.topic()
+                .ownPassword()
+                .require(
+                        on.caller(),
+                        on.accounts().names().entry(account),
+                        presentPassword); // a script can forward
+        scripts.change(it -> it.put(name, text));
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {}
+}

@@ -1,0 +1,22 @@
+package io.culver.node.admin.sieve;
+
+import io.culver.model.email.SubmissionRelay;
+import java.util.Optional;
+
+/**
+ * {@code culver.lmtp.relay}, as this node knows it. Scripts need it to forward and answer mail, and
+ * JMAP to send.
+ *
+ * @param recipientsPerHour of one account by JMAP; 0 if nobody may send
+ */
+public record RelaySetting(Optional<SubmissionRelay> relay, int recipientsPerHour) {
+    public static final RelaySetting NONE = new RelaySetting(Optional.empty(), 0);
+
+    public boolean isSet() {
+        return relay.isPresent();
+    }
+
+    public Optional<SubmissionRelay> forUsers() {
+        return relay.filter(_ -> recipientsPerHour > 0);
+    }
+}

@@ -1,0 +1,5 @@
+/** Mail filters. */
+@NullMarked
+package io.culver.node.admin.sieve;
+
+import org.jspecify.annotations.NullMarked;

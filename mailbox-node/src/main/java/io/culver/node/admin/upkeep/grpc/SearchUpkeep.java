@@ -1,0 +1,138 @@
+package io.culver.node.admin.upkeep.grpc;
+
+import io.culver.mailbox.limits.TextSearchLimits;
+import io.culver.model.AccountId;
+import io.culver.proto.GrpcErrors;
+import io.culver.proto.IdCodec;
+import io.culver.proto.Responses;
+import io.culver.proto.routing.Nodes;
+import io.culver.proto.search.v1.InspectRequest;
+import io.culver.proto.search.v1.InspectResponse;
+import io.culver.proto.search.v1.RebuildRequest;
+import io.culver.proto.search.v1.RebuildResponse;
+import io.culver.proto.search.v1.UpkeepGrpc;
+import io.culver.proto.search.v1.VerifyRequest;
+import io.culver.proto.search.v1.VerifyResponse;
+import io.grpc.StatusRuntimeException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Inspects, rebuilds and verifies an index at the search node that has it. The work there is
+ * cancelled if a consumer fails.
+ */
+public final class SearchUpkeep {
+    private final Nodes search;
+
+    public SearchUpkeep(Nodes search) {
+        this.search = search;
+    }
+
+    /** What the search node has of an account. */
+    public record State(Optional<Index> index, Optional<Copy> copy) {}
+
+    /**
+     * An index on its node.
+     *
+     * @param change the account's last one that it has
+     * @param skippedDocuments attached ones without all of their text
+     */
+    public record Index(
+            long change,
+            long messages,
+            long octets,
+            long files,
+            long skippedDocuments,
+            List<Skipped> skipped) {}
+
+    /** In how many messages text was skipped for this reason. */
+    public record Skipped(String reason, long messages) {}
+
+    /** The copy of an index in the store. */
+    public record Copy(long change, long octets, long files, boolean readable) {}
+
+    public State show(AccountId account) {
+        InspectResponse found = inspect(account);
+        InspectResponse.Index index = found.getIndex();
+        InspectResponse.Copy copy = found.getCopy();
+        List<Skipped> skipped =
+                index.getSkippedList().stream()
+                        .map(it -> new Skipped(it.getReason(), it.getMessages()))
+                        .toList();
+        return new State(
+                Optional.of(
+                                new Index(
+                                        index.getIndexedSeq(),
+                                        index.getMessages(),
+                                        index.getOctets(),
+                                        index.getFiles(),
+                                        index.getSkippedDocuments(),
+                                        skipped))
+                        .filter(_ -> found.hasIndex()),
+                Optional.of(
+                                new Copy(
+                                        copy.getIndexedSeq(),
+                                        copy.getOctets(),
+                                        copy.getFiles(),
+                                        copy.getReadable()))
+                        .filter(_ -> found.hasCopy()));
+    }
+
+    /**
+     * Indexes anew.
+     *
+     * @param progress gets how many of how many messages are indexed
+     */
+    public void rebuild(AccountId account, BiConsumer<Long, Long> progress) {
+        forwardRebuild(account, it -> progress.accept(it.getMessages(), it.getAllMessages()));
+    }
+
+    /**
+     * Compares the index with a second one.
+     *
+     * @param progress gets how many messages were compared, and how many expunged ones the index
+     *     has
+     */
+    public void verify(
+            AccountId account, BiConsumer<Long, Long> progress, Consumer<String> differences) {
+        forwardVerify(
+                account,
+                it -> {
+                    if (it.hasProgress()) {
+                        progress.accept(
+                                it.getProgress().getMessages(), it.getProgress().getExpunged());
+                    } else {
+                        differences.accept(it.getDifference());
+                    }
+                });
+    }
+
+    public InspectResponse inspect(AccountId account) {
+        try {
+            return UpkeepGrpc.newBlockingStub(search.of(account))
+                    .withDeadlineAfter(TextSearchLimits.SEARCH_TIMEOUT)
+                    .inspect(
+                            InspectRequest.newBuilder()
+                                    .setAccountId(IdCodec.encode(account))
+                                    .build());
+        } catch (StatusRuntimeException e) {
+            throw GrpcErrors.fromRead(e);
+        }
+    }
+
+    public void forwardRebuild(AccountId account, Consumer<RebuildResponse> out) {
+        var request = RebuildRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
+        Responses.takeAll(stub(account).rebuild(request), TextSearchLimits.UPKEEP_SILENCE, out);
+    }
+
+    public void forwardVerify(AccountId account, Consumer<VerifyResponse> out) {
+        var request = VerifyRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
+        Responses.takeAll(stub(account).verify(request), TextSearchLimits.UPKEEP_SILENCE, out);
+    }
+
+    private UpkeepGrpc.UpkeepBlockingV2Stub stub(AccountId account) {
+        return UpkeepGrpc.newBlockingV2Stub(search.of(account));
+    }
+}

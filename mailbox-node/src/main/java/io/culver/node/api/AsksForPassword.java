@@ -1,7 +1,0 @@
-package io.culver.node.api;
-
-/** An operation whose command asks on the terminal for its argument {@code password}. */
-public interface AsksForPassword {
-    /** Whether this call needs a new password, and has none. */
-    boolean lacksPassword();
-}

@@ -1,4 +1,0 @@
-package io.culver.node.api;
-
-/** A JSON object of any form within a record, such as the result of a task. */
-public record RawJson(String text) {}

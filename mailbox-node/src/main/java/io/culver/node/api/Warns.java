@@ -1,9 +1,0 @@
-package io.culver.node.api;
-
-import java.util.List;
-
-/** An {@link Operation} that takes arguments which are likely mistakes. */
-public interface Warns {
-    /** A line for each, in ASCII and without secrets. */
-    List<String> warnings();
-}

@@ -1,5 +1,0 @@
-/** The state of the cluster. */
-@NullMarked
-package io.culver.node.cluster;
-
-import org.jspecify.annotations.NullMarked;

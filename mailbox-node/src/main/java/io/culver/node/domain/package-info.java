@@ -1,5 +1,0 @@
-/** Domains with their limits. */
-@NullMarked
-package io.culver.node.domain;
-
-import org.jspecify.annotations.NullMarked;

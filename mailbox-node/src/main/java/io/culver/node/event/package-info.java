@@ -1,5 +1,0 @@
-/** Events and their receivers. */
-@NullMarked
-package io.culver.node.event;
-
-import org.jspecify.annotations.NullMarked;

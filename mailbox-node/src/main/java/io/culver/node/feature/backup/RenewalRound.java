@@ -1,0 +1,65 @@
+package io.culver.node.feature.backup;
+
+import io.culver.mailbox.limits.LifeLimits;
+import io.culver.mailbox.round.Pass;
+import io.culver.mailbox.round.Round;
+import io.culver.node.frame.walk.AllAccounts;
+import io.culver.node.frame.walk.WalkPosition;
+import io.culver.node.frame.walk.job.AccountJob;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Renews the accounts of a restored store that nobody uses. The node with the first slice leads
+ * that.
+ */
+final class RenewalRound {
+    private static final Logger log = LoggerFactory.getLogger(RenewalRound.class);
+
+    /** Also before the first pass, when most users return. */
+    private static final Duration PERIOD = Duration.ofMinutes(1);
+
+    private final Renewals renewals;
+    private final AllAccounts all;
+    private final AccountJob job;
+    private WalkPosition position = WalkPosition.START;
+
+    RenewalRound(Renewals renewals, AllAccounts all) {
+        this.renewals = renewals;
+        this.all = all;
+        job =
+                all.jobs()
+                        .offer(
+                                new AccountJob(
+                                        "renew",
+                                        AccountJob.Kind.STORE,
+                                        LifeLimits.ACCOUNTS_AT_ONCE / 2,
+                                        (order, _) ->
+                                                renewals.renewUnlessUnreadable(order.account())));
+    }
+
+    Round round() {
+        return Round.every(PERIOD, "renewals", this::pass).lengthy().firstAfter(PERIOD);
+    }
+
+    private void pass(Pass pass) {
+        if (!renewals.checkOver() && pass.leads()) {
+            all.directory()
+                    .forEachDeletion(it -> {
+                        pass.giveWay();
+                        var _ = renewals.renewUnlessUnreadable(it.entry().account());
+                    });
+            all.walk(
+                    job,
+                    "",
+                    position,
+                    (_, _, reached) -> {
+                        position = reached;
+                        pass.giveWay();
+                    });
+            renewals.end();
+            log.atInfo().log("All accounts of the restored store are renewed");
+        }
+    }
+}

@@ -1,0 +1,308 @@
+package io.culver.node.feature.bucket;
+
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.limits.ObjectLimits;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.feature.bucket.access.ObjectEnvironment;
+import io.culver.node.feature.bucket.domain.Installation;
+import io.culver.node.feature.bucket.domain.Installation.Direction;
+import io.culver.node.feature.bucket.move.CommandRetries;
+import io.culver.node.feature.bucket.move.LocationCounts;
+import io.culver.node.feature.bucket.move.Mover;
+import io.culver.node.feature.bucket.move.MoverPorts;
+import io.culver.node.feature.bucket.move.Returner;
+import io.culver.node.feature.bucket.move.SharedVisits;
+import io.culver.node.feature.bucket.move.Tally;
+import io.culver.node.frame.walk.NodeJobs;
+import io.culver.storage.bucket.Bucket;
+import io.culver.storage.bucket.BucketException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * What operators can do with object storage. Methods fail with {@code UNAVAILABLE} and the cause if
+ * a bucket cannot be used.
+ */
+public final class ObjectCommands {
+    private static final Duration BETWEEN_REPORTS = Duration.ofSeconds(2);
+
+    /** Attempts to reach the buckets before a command gives up. */
+    private static final int CHECKS = 3;
+
+    private final ObjectEnvironment environment;
+    private final MoverPorts ports;
+    private final SharedVisits moves;
+    private final SharedVisits returns;
+    private final Returner returner;
+    private final AccountDirectory directory;
+
+    ObjectCommands(
+            ObjectEnvironment environment,
+            MoverPorts ports,
+            Mover mover,
+            Returner returner,
+            AccountDirectory directory,
+            NodeJobs jobs) {
+        this.environment = environment;
+        this.ports = ports;
+        moves = new SharedVisits("move-objects", jobs, environment.meters(), mover::visitNow);
+        returns =
+                new SharedVisits(
+                        "return-objects",
+                        jobs,
+                        environment.meters(),
+                        (account, _, tally) -> returner.visit(account, tally));
+        this.returner = returner;
+        this.directory = directory;
+    }
+
+    /**
+     * Moves all mail that is old enough now, and waits until no step is left. Resumes moving after
+     * a return.
+     *
+     * @param accounts none for all
+     * @param progress called every few seconds; ends the work by throwing
+     */
+    public Tally move(List<AccountId> accounts, Consumer<Tally> progress) {
+        Instant begun = environment.now();
+        return run(
+                progress,
+                tally -> {
+                    check(environment.watch()::checkWriting);
+                    requireSearch(accounts);
+                    Installation now = resumeMovingIf(Direction.RETURNED);
+                    if (now.direction() == Direction.RETURNING) {
+                        throw new MailException(
+                                MailError.CANNOT,
+                                "a return has not ended: run 'culver objects return' again, or give it up by 'culver objects adopt'");
+                    }
+                    new CommandRetries(environment, tally).run(each(accounts), moves, begun);
+                    if (accounts.isEmpty() && tally.count(Tally.Kind.FREED) > 0) {
+                        environment.store().blobs().freeDisk();
+                    }
+                });
+    }
+
+    /** Otherwise each account would find out for itself, in each of several passes. */
+    private void requireSearch(List<AccountId> accounts) {
+        if (keepsRows().isEmpty()) {
+            List<AccountId> some =
+                    accounts.isEmpty() ? AccountSample.of(directory).accounts() : accounts;
+            some.stream().findFirst().ifPresent(ports::requireSearch);
+        }
+    }
+
+    /**
+     * Brings all mail back into the store, and stops moving on all nodes. Unless mail was skipped,
+     * the store then needs no bucket.
+     */
+    public Tally bringBack(Consumer<Tally> progress) {
+        return run(
+                progress,
+                tally -> {
+                    int number = returner.begin();
+                    try {
+                        new CommandRetries(environment, tally)
+                                .run(
+                                        environment.records()::forEachAccount,
+                                        returns,
+                                        environment.now());
+                    } catch (MailException e) {
+                        throw unfinishedReturn(e);
+                    }
+                    if (tally.count(Tally.Kind.SKIPPED) == 0) {
+                        returner.end(number);
+                    }
+                });
+    }
+
+    private MailException unfinishedReturn(MailException failure) {
+        Optional<BucketException> trouble = environment.watch().trouble();
+        return new MailException(
+                trouble.isPresent() ? MailError.UNAVAILABLE : failure.error(),
+                trouble.map(Throwable::getMessage).orElse(failure.getMessage())
+                        + "; nothing moves until you repeat the return, or give it up by 'culver objects adopt'");
+    }
+
+    /**
+     * Takes over buckets that are empty or that another copy of this store has used, and gives up a
+     * return that has not ended.
+     */
+    public void adopt() {
+        var _ =
+                run(
+                        _ -> {},
+                        _ -> {
+                            check(environment.watch()::adopt);
+                            var _ = resumeMovingIf(Direction.RETURNING);
+                        });
+    }
+
+    /** Leaves any other direction as it is. Returns the installation as it is afterwards. */
+    private Installation resumeMovingIf(Direction expected) {
+        return environment
+                .records()
+                .changeInstallation(stored ->
+                        stored.direction() == expected
+                                ? stored.withDirection(Direction.TO_BUCKETS)
+                                : stored);
+    }
+
+    private static void check(Runnable check) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                check.run();
+                return;
+            } catch (BucketException e) {
+                if (attempt == CHECKS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private Consumer<Consumer<AccountId>> each(List<AccountId> accounts) {
+        return accounts.isEmpty()
+                ? visitor -> directory.forEach(it -> visitor.accept(it.account()))
+                : accounts::forEach;
+    }
+
+    /**
+     * Runs work on another thread, so that this one can report, and notices a caller that is gone.
+     */
+    private Tally run(Consumer<Tally> progress, Consumer<Tally> work) {
+        var tally = new Tally(environment.meters());
+        var task = new FutureTask<>(() -> work.accept(tally), tally);
+        environment.threads().execute(task);
+        try {
+            while (true) {
+                try {
+                    return task.get(BETWEEN_REPORTS.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (TimeoutException _) {
+                    progress.accept(tally);
+                }
+            }
+        } catch (ExecutionException e) {
+            throw switch (e.getCause()) {
+                case MailException refusal -> refusal;
+                case BucketException cause ->
+                        new MailException(
+                                MailError.UNAVAILABLE, String.valueOf(cause.getMessage()));
+                case CancellationException _ ->
+                        new MailException(MailError.UNAVAILABLE, "The node is stopping");
+                case null, default -> new IllegalStateException("a command failed", e.getCause());
+            };
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new MailException(MailError.UNAVAILABLE, "Interrupted");
+        } finally {
+            task.cancel(true);
+        }
+    }
+
+    /**
+     * The state of object storage.
+     *
+     * @param trouble why moving is paused
+     * @param keepsRows why rows are not deleted
+     * @param accounts all that were asked for; the counts may be of fewer
+     */
+    public record State(
+            List<String> buckets,
+            Optional<String> trouble,
+            Direction direction,
+            Optional<String> keepsRows,
+            long accounts,
+            LocationCounts locationCounts,
+            List<String> warnings) {}
+
+    /**
+     * Checks the buckets, and counts the mail of the first {@link ObjectLimits#STATUS_ACCOUNTS}
+     * accounts.
+     *
+     * @param accounts none for all
+     */
+    public State status(List<AccountId> accounts) {
+        try {
+            environment.watch().check();
+        } catch (BucketException _) {
+            // It is reported below.
+        }
+        var locationCounts = new LocationCounts(environment.records());
+        AccountSample sample =
+                accounts.isEmpty()
+                        ? AccountSample.of(directory)
+                        : new AccountSample(accounts, accounts.size());
+        sample.accounts().forEach(it -> count(it, locationCounts));
+        return new State(
+                buckets(),
+                trouble(),
+                environment
+                        .records()
+                        .installation()
+                        .map(Installation::direction)
+                        .orElse(Direction.TO_BUCKETS),
+                keepsRows(),
+                sample.total(),
+                locationCounts,
+                warnings(sample));
+    }
+
+    private List<String> warnings(AccountSample sample) {
+        List<String> all = new ArrayList<>(environment.watch().warnings());
+        if (sample.accounts().stream().anyMatch(environment.keys()::needsOlderKey)) {
+            all.add(
+                    "old mail needs an older key of culver.objects.keys; 'culver objects status --keys' counts its accounts");
+        }
+        return all;
+    }
+
+    /** Reads all accounts, also the deleted and held ones: a sample could miss the last. */
+    public long countUnderOlderKeys() {
+        var count = new AtomicLong();
+        Consumer<DirectoryEntry> check =
+                it -> count.addAndGet(environment.keys().needsOlderKey(it.account()) ? 1 : 0);
+        directory.forEach(check);
+        directory.forEachDeletion(it -> check.accept(it.entry()));
+        return count.get();
+    }
+
+    /** The names of the buckets. */
+    public List<String> buckets() {
+        return environment.buckets().stream().map(Bucket::name).toList();
+    }
+
+    /** Why moving is paused, by the last check. Calls no bucket. */
+    public Optional<String> trouble() {
+        return environment.watch().trouble().map(Throwable::getMessage);
+    }
+
+    /** Why rows are not deleted; empty if they are. */
+    public Optional<String> keepsRows() {
+        return environment.config().keepsRows();
+    }
+
+    private void count(AccountId account, LocationCounts locationCounts) {
+        try {
+            locationCounts.add(account, ports.contentAges(account));
+        } catch (MailException e) {
+            if (e.error() != MailError.NO_SUCH_ACCOUNT) {
+                throw new MailException(
+                        e.error(), "account " + account.value() + ": " + e.getMessage());
+            }
+        }
+    }
+}

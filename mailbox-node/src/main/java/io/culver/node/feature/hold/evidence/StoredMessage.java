@@ -1,0 +1,76 @@
+package io.culver.node.feature.hold.evidence;
+
+import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.codec.meta.Sha256;
+import io.culver.mailbox.contents.DamagedContents;
+import io.culver.mailbox.ingest.BlobReader;
+import io.culver.mime.text.MailText;
+import io.culver.mime.text.SparseMessage;
+import io.culver.mime.text.TextExtractor;
+import io.culver.mime.text.TextSpans;
+import io.culver.model.EmailId;
+import io.culver.model.MessageMeta;
+import io.culver.model.Octets;
+import io.culver.model.Span;
+import java.io.ByteArrayOutputStream;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Reads one content. Methods fail with {@code CORRUPTION} or {@code NO_SUCH_MESSAGE}. */
+record StoredMessage(EmailId email, MessageMeta meta, BlobReader reader) {
+    /** The text of its header; of old mail, only the listed fields. */
+    MailText header() {
+        return extract(
+                meta.header().isPresent()
+                        ? SparseMessage.keptHeader(meta)
+                        : List.of(piece(TextSpans.header(meta.structure()))));
+    }
+
+    /** All that SEARCH TEXT covers without the search service. */
+    MailText text() {
+        return extract(TextSpans.of(meta.structure()).stream().map(this::piece).toList());
+    }
+
+    private MailText extract(List<SparseMessage.Piece> pieces) {
+        return TextExtractor.asEvidence(email, meta, new SparseMessage(pieces));
+    }
+
+    private SparseMessage.Piece piece(Span span) {
+        var octets = new ByteArrayOutputStream();
+        reader.read(email, Blob.of(meta), span, (it, _) -> octets.writeBytes(it.toArray()));
+        return SparseMessage.Piece.of(span, Octets.wrap(octets.toByteArray()));
+    }
+
+    /**
+     * Its octets, which have the digest that they had at their arrival. An archive cannot take back
+     * what it has got, so they are checked first.
+     */
+    ZipWriter.Content checked() {
+        if (meta.size().octets() > EvidenceLimits.BUFFERED_OCTETS) {
+            read(_ -> {});
+            return this::read;
+        }
+        List<byte[]> pieces = new ArrayList<>();
+        read(pieces::add);
+        return pieces::forEach;
+    }
+
+    private void read(Consumer<byte[]> out) {
+        MessageDigest digest = Sha256.create();
+        reader.read(
+                email,
+                Blob.of(meta),
+                new Span(0, meta.size().octets()),
+                (piece, _) -> {
+                    byte[] octets = piece.toArray();
+                    digest.update(octets);
+                    out.accept(octets);
+                });
+        if (!HexFormat.of().formatHex(digest.digest()).equals(meta.sha256())) {
+            throw DamagedContents.refusal();
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.culver.node.feature.hold.store;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Work that needs a second officer.
+ *
+ * @param arguments as JSON
+ * @param accounts the ids of those that it concerns, sorted
+ * @param asker the officer's name
+ * @param askerId tells them from a later officer of this name
+ * @param askerMarks all by which they could be recognized under another token
+ * @param era in which it was made
+ * @param changed when it got its state
+ */
+public record HoldRequest(
+        long number,
+        Purpose purpose,
+        String arguments,
+        List<String> accounts,
+        String asker,
+        String askerId,
+        List<String> askerMarks,
+        String era,
+        Optional<String> approver,
+        Optional<String> approverId,
+        State state,
+        Instant changed) {
+    public enum Purpose {
+        RELEASE,
+        SEARCH,
+        EXPORT
+    }
+
+    public enum State {
+        WAITING,
+        APPROVED,
+        BEGUN,
+        USED
+    }
+
+    public HoldRequest approvedBy(String officer, String officerId, Instant now) {
+        return new HoldRequest(
+                number,
+                purpose,
+                arguments,
+                accounts,
+                asker,
+                askerId,
+                askerMarks,
+                era,
+                Optional.of(officer),
+                Optional.of(officerId),
+                State.APPROVED,
+                now);
+    }
+
+    public HoldRequest in(State next, Instant now) {
+        return new HoldRequest(
+                number,
+                purpose,
+                arguments,
+                accounts,
+                asker,
+                askerId,
+                askerMarks,
+                era,
+                approver,
+                approverId,
+                next,
+                now);
+    }
+
+    public HoldRequest numbered(long other) {
+        return new HoldRequest(
+                other,
+                purpose,
+                arguments,
+                accounts,
+                asker,
+                askerId,
+                askerMarks,
+                era,
+                approver,
+                approverId,
+                state,
+                changed);
+    }
+
+    /** Whether the same officer asks for the same. */
+    public boolean isSameAs(HoldRequest other) {
+        return purpose == other.purpose
+                && arguments.equals(other.arguments)
+                && accounts.equals(other.accounts)
+                && askerId.equals(other.askerId);
+    }
+
+    public String key() {
+        return Long.toString(number);
+    }
+}

@@ -1,0 +1,42 @@
+package io.culver.node.feature.jmap.send;
+
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
+import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
+import static io.culver.storage.catalogue.Fate.Rescue.AS_SETTING;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
+import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
+
+import io.culver.storage.catalogue.Bound;
+import io.culver.storage.catalogue.Erasure;
+import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Section;
+import java.util.List;
+
+/** What the registry stores for sending. */
+public final class SendingSections {
+    static final Section SENT =
+            new Section(
+                    "sent-XYZ",
+                    Section.ACCOUNT_ID,
+                    "the count of recipients in the last hour",
+                    Bound.readByName("N / 4,096"),
+                    Fate.ofAccount(LOCAL, CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
+
+    /** A standby of 0.4 accepts these sections because they begin with {@code journal-}. */
+    public static final Section DELEGATES =
+            new Section(
+                    "journal-senders-XYZ",
+                    Section.ACCOUNT_ID,
+                    "rights to send under another account's addresses",
+                    Bound.readByName("N / 4,096"),
+                    Fate.ofAccount(
+                            Fate.Standby.SHIPPED,
+                            Fate.Pack.DROPPED,
+                            IGNORED,
+                            AS_SETTING,
+                            Erasure.WITH_MAIL));
+
+    public static final List<Section> ALL = List.of(SENT, DELEGATES);
+
+    private SendingSections() {}
+}

@@ -1,0 +1,83 @@
+package io.culver.node.feature.transfer;
+
+import io.culver.model.LoginName;
+import io.culver.node.admin.upkeep.ChosenAccounts;
+import io.culver.node.frame.api.Argument;
+import io.culver.node.frame.api.Audit;
+import io.culver.node.frame.api.Call;
+import io.culver.node.frame.api.Description;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.Output;
+import io.culver.node.frame.api.Right;
+import io.culver.node.frame.api.StoredFile;
+import io.culver.node.frame.api.StoredFiles;
+import io.culver.transfer.grpc.AccountMoves;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * The file has password hashes and second factors, hence the right. An interrupted task begins
+ * anew.
+ */
+@Description(
+        name = "account pack",
+        right = Right.SYSTEM,
+        task = true,
+        atStandby = true,
+        text = {
+            "Writes an account with its mail, history and settings to a file, from which unpack restores it.",
+            "Users can go on working. The file has their mail and passwords."
+        })
+public record PackAccount(@Argument(label = "NAME", text = ChosenAccounts.NAME) LoginName account)
+        implements Operation<TransferTopic, PackAccount.Packed> {
+    /** The progress, and with the file the result. */
+    public record Packed(long messages, Optional<StoredFile> file) {}
+
+    @Override
+    public boolean carriesHolds() {
+        return true;
+    }
+
+    @Override
+    public Audit audit() {
+        return Audit.of("pack-account").withAccount(account);
+    }
+
+    @Override
+    public Packed run(Call<TransferTopic> on) {
+        return run(on, _ -> {});
+    }
+
+    @Override
+    public Packed run(Call<TransferTopic> on, Consumer<Packed> progress) {
+        var messages = new AtomicLong();
+        try (StoredFiles.Writer file =
+                on.topic().files().create(on.caller(), account + ".culver", Set.of())) {
+            LongConsumer count =
+                    it -> {
+                        messages.set(it);
+                        progress.accept(new Packed(it, Optional.empty()));
+                    };
+            var moves = new AccountMoves(OwnService.of(on));
+            if (on.caller().isOperator()) {
+                moves.pack(account, file, count);
+            } else {
+                // Also for officers: what only a hold keeps takes a second pair of eyes.
+                moves.packWithinRetention(account, file, count);
+            }
+            return new Packed(messages.get(), Optional.of(file.finish()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void print(Packed result, Output out) {
+        out.line("account %s packed", account);
+    }
+}

@@ -1,0 +1,111 @@
+package io.culver.node.feature.transfer.move;
+
+import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.Deletion;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.upkeep.AccountLives;
+import io.culver.model.AccountId;
+import io.culver.model.EntryId;
+import io.culver.model.Lives;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Release;
+import io.culver.storage.catalogue.Catalogue;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.random.RandomGenerator;
+
+/** The store at which accounts arrive, and the checks that can refuse them. */
+public record Destination(
+        AccountOwners owners,
+        Store store,
+        AccountStore accounts,
+        Accounts users,
+        Catalogue catalogue,
+        AccountLives lives,
+        ArrivingHolds holds,
+        Executor threads,
+        Clock clock,
+        RandomGenerator random) {
+    /**
+     * Fails with {@code ALREADY_EXISTS} if the account is here or a name is taken; as {@link
+     * AccountLives#requireKnownEverywhere} if it is to begin a life. Changes nothing.
+     *
+     * @return the last entry of the account as it was deleted here, while it can be undeleted
+     */
+    Optional<EntryId> check(AccountPart.Beginning beginning) {
+        AccountId id = beginning.account();
+        beginning.names().forEach(it -> requireFree(it, id));
+        if (beginning.terms().mayBeOutdated()) {
+            lives.requireKnownEverywhere("Unpacking an account");
+        }
+        Optional<Head> earlier = store.accountLog().head(id);
+        Optional<Deletion> deletion = accounts.directory().findDeletion(id);
+        boolean isLive =
+                deletion.isPresent()
+                        ? users.deletion().findLive(deletion.get()).isPresent()
+                        : earlier.isPresent() && users.names().search(id).isPresent();
+        if (isLive) {
+            throw isHere();
+        }
+        requireReplaceable(id, earlier, beginning.terms());
+        if (beginning.isUnderHold()) {
+            holds.requireWelcome(beginning.terms());
+        }
+        // Earlier nodes obey no claim, so two attempts could delete each other's mail.
+        holds.peers().require(Release.V0_6, "The arrival of an account");
+        return earlier.filter(it ->
+                        it.isClosed()
+                                && deletion.filter(users.deletion()::isRestorable).isPresent())
+                .flatMap(head -> head.hash().map(it -> new EntryId(head.seq(), it)));
+    }
+
+    /** An arrival deletes all that is stored under its id. */
+    private void requireReplaceable(AccountId id, Optional<Head> earlier, AccountPart.Terms terms) {
+        boolean isDeleted = earlier.filter(Head::isClosed).isPresent();
+        if (isDeleted && !terms.isByOperator() && owners.guard().isPaused()) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "This store was restored: until a week after its adoption, only a command on its machines replaces a deleted account");
+        }
+        if (!terms.isByOperator() || !holds.areUnconfirmed(id)) {
+            owners.guard().require(id);
+        }
+    }
+
+    /** Fails if the account cannot be used here. */
+    void check(AccountPart.End end, AccountPart.Terms terms, AccountState state) {
+        DirectoryEntry entry = end.entry();
+        if (end.holds().isPresent()) {
+            holds.requireWelcome(terms);
+            var _ = CarriedHolds.decode(end.holds().get());
+        }
+        entry.names().forEach(it -> requireFree(it, entry.account()));
+        if (!state.lives().equals(Lives.FIRST)) {
+            lives.requireKnownEverywhere("An account that was restored or resynchronized");
+        }
+        accounts.directory().requireRoom(entry.login(), state.quotaSettings());
+    }
+
+    private void requireFree(LoginName name, AccountId id) {
+        Optional<DirectoryEntry> taken = accounts.directory().find(name);
+        if (taken.isPresent()) {
+            throw taken.get().account().equals(id)
+                    ? isHere()
+                    : new MailException(
+                            MailError.ALREADY_EXISTS, "Another account has the name " + name);
+        }
+        users.names().requireNoGroup(name);
+    }
+
+    private static MailException isHere() {
+        return new MailException(MailError.ALREADY_EXISTS, "The account is here already");
+    }
+}

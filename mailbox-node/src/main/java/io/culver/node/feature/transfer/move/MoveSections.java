@@ -1,0 +1,27 @@
+package io.culver.node.feature.transfer.move;
+
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
+
+import io.culver.storage.catalogue.Bound;
+import io.culver.storage.catalogue.Erasure;
+import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Section;
+
+/** What the registry stores for accounts that arrive. */
+public final class MoveSections {
+    public static final Section ARRIVING =
+            new Section(
+                    "arriving-XYZ",
+                    Section.ACCOUNT_ID,
+                    "the legal holds of an unfinished arrival",
+                    Bound.readByName("few"),
+                    Fate.ofAccount(
+                            Fate.Standby.LOCAL,
+                            Fate.Pack.STAYS,
+                            IGNORED,
+                            SKIPPED,
+                            Erasure.WITH_MAIL));
+
+    private MoveSections() {}
+}

@@ -1,5 +1,0 @@
-/** Files that operations read and write. */
-@NullMarked
-package io.culver.node.file;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,88 @@
+package io.culver.node.frame.access;
+
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.Registry;
+import io.culver.model.AccountId;
+import io.culver.node.frame.api.Table;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * What the user of an account must do before the console serves them. Mail programs are not
+ * concerned.
+ */
+public record LoginDemands(Registry registry, Clock clock) {
+    /**
+     * The demands on one account, as they are stored.
+     *
+     * @param password when a new password was demanded
+     * @param signOn the time before which no authentication at the OpenID provider counts. No login
+     *     removes it, as the intruder's session there may outlive the user's next one
+     */
+    public record Demands(Optional<Instant> password, Optional<Instant> signOn) {
+        static final Demands NONE = new Demands(Optional.empty(), Optional.empty());
+
+        private Demands withPassword(Optional<Instant> since) {
+            return new Demands(since, signOn);
+        }
+    }
+
+    /** Fails with {@code CORRUPTION} for a damaged row, which the next change replaces. */
+    public Demands of(AccountId account) {
+        return table(account).find(account.toString()).orElse(Demands.NONE);
+    }
+
+    /** When a new password was demanded. The demand rests while another system has the password. */
+    public Optional<Instant> passwordOf(DirectoryEntry user) {
+        return user.hasPassword() ? of(user.account()).password() : Optional.empty();
+    }
+
+    public void demandPassword(AccountId account, boolean isDemanded) {
+        change(account, it -> it.withPassword(nowIf(isDemanded)));
+    }
+
+    /** Removes the demand of this time. One that was made meanwhile stays. */
+    public void meetPassword(AccountId account, Instant demanded) {
+        change(
+                account,
+                it -> it.withPassword(it.password().filter(time -> !time.equals(demanded))));
+    }
+
+    public void demandSignOn(AccountId account, boolean isDemanded) {
+        change(account, it -> new Demands(it.password(), nowIf(isDemanded)));
+    }
+
+    /**
+     * Refuses an authentication that may be older than demanded. OpenID Connect Core 1.0 §3.1.3.7
+     */
+    void checkSignOn(AccountId account, Optional<Instant> authenticated) {
+        Optional<Instant> since = of(account).signOn();
+        if (since.isPresent() && authenticated.filter(since.get()::isBefore).isEmpty()) {
+            // Providers count whole seconds, and that of the demand itself is too early.
+            long age = Duration.between(since.get(), clock.instant()).toSeconds() - 1;
+            throw EndSingleSignOn.tooOld(authenticated, Math.max(0, age));
+        }
+    }
+
+    private Optional<Instant> nowIf(boolean isDemanded) {
+        return isDemanded ? Optional.of(clock.instant()) : Optional.empty();
+    }
+
+    private void change(AccountId account, UnaryOperator<Demands> change) {
+        Table<Demands> table = table(account);
+        var _ = table.deleteIfDamaged(account.toString());
+        var _ =
+                table.update(
+                        account.toString(),
+                        row ->
+                                Optional.of(change.apply(row.orElse(Demands.NONE)))
+                                        .filter(it -> !it.equals(Demands.NONE)));
+    }
+
+    private Table<Demands> table(AccountId account) {
+        return new Table<>(registry, AccessSections.DEMANDS.of(account), Demands.class);
+    }
+}

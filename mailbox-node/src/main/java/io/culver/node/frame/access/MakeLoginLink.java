@@ -1,0 +1,78 @@
+package io.culver.node.frame.access;
+
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Release;
+import io.culver.model.Secret;
+import io.culver.node.frame.api.Argument;
+import io.culver.node.frame.api.Audit;
+import io.culver.node.frame.api.Call;
+import io.culver.node.frame.api.Caller;
+import io.culver.node.frame.api.Description;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.Output;
+import io.culver.node.frame.api.Right;
+import io.culver.node.frame.api.TextForms;
+import io.culver.node.frame.audit.AccessTrail;
+import java.net.URI;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/** Fails with {@code CANNOT} for a disabled account, and without {@code culver.console.address}. */
+@Description(
+        name = "account login-link",
+        right = Right.LINKS,
+        needs = Release.V0_4,
+        text = {
+            "Makes a link that logs the user in to the console: once, and within five minutes.",
+            "It replaces the account's earlier link, gives no lasting access and no rights of an administrator, and shows in the user's history."
+        })
+public record MakeLoginLink(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account)
+        implements Operation<AccessTopic, MakeLoginLink.Made> {
+    public record Made(Secret link, Instant expires) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("make-login-link").withAccount(account);
+    }
+
+    @Override
+    public Made run(Call<AccessTopic> on) {
+        AccessTopic topic = on.topic();
+        DirectoryEntry entry = on.accounts().names().entry(account);
+        URI console =
+                topic.config()
+                        .address()
+                        .orElseThrow(() ->
+                                new MailException(
+                                        MailError.CANNOT, "culver.console.address is not set"));
+        if (entry.isDisabled()) {
+            throw new MailException(MailError.CANNOT, "the account is disabled");
+        }
+        if (topic.callers().isSuspended(entry.login())) {
+            throw new MailException(MailError.CANNOT, "the domain is suspended");
+        }
+        Instant end =
+                topic.clock().instant().plus(AccessLimits.FRESH).truncatedTo(ChronoUnit.SECONDS);
+        Caller maker =
+                topic.callers()
+                        .chainOf(on.caller())
+                        .holder()
+                        .map(Callers::of)
+                        .orElse(Caller.OPERATOR);
+        Secret token =
+                topic.links().make(topic.callers().of(entry.login(), entry.account()), maker);
+        topic.trail().record(on.caller(), entry.account(), AccessTrail.Kind.LOGIN_LINK_MADE);
+        return new Made(
+                Secret.of(console.resolve("/login/link?key=" + TextForms.format(token)).toString()),
+                end);
+    }
+
+    @Override
+    public void print(Made made, Output out) {
+        out.line("%s", TextForms.format(made.link()));
+    }
+}

@@ -1,0 +1,16 @@
+package io.culver.node.frame.api;
+
+import io.culver.mailbox.handover.Roster;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * What a process knows of the other parts without the store.
+ *
+ * @param roster absent in a process with all roles
+ * @param expected the least number of processes of each role, as far as it is configured
+ */
+public record Sensors(Optional<Roster> roster, Supplier<Map<String, Integer>> expected) {
+    public static final Sensors NONE = new Sensors(Optional.empty(), Map::of);
+}

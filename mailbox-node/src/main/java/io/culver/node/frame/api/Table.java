@@ -1,0 +1,228 @@
+package io.culver.node.frame.api;
+
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.peer.StoredSecrets;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.storage.catalogue.Section;
+import io.culver.storage.catalogue.SectionName;
+import io.culver.storage.codec.ChecksummedFrame;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records as JSON in a section of the {@link Registry}. Their fields are a stored format. Reading
+ * or changing a damaged row fails with {@code CORRUPTION}.
+ */
+public final class Table<T extends Record> {
+    private static final Logger log = LoggerFactory.getLogger(Table.class);
+
+    /** Of a change that others keep overtaking. */
+    private static final int ATTEMPTS = 100;
+
+    /** By how much the longest pause grows with each attempt. */
+    private static final Duration PAUSE_STEP = Duration.ofMillis(2);
+
+    private static final int PAGE = 500;
+
+    private final Registry registry;
+    private final String section;
+    private final Class<T> type;
+    private final StoredSecrets secrets;
+    private final Predicate<T> hasSecret;
+
+    /**
+     * @param type a public record whose fields have the types that results can have
+     */
+    public Table(Registry registry, SectionName section, Class<T> type) {
+        this(registry, section, type, StoredSecrets.NONE, _ -> false);
+    }
+
+    /** A table whose rows are sealed if they have a secret. */
+    public Table(
+            Registry registry,
+            SectionName section,
+            Class<T> type,
+            StoredSecrets secrets,
+            Predicate<T> hasSecret) {
+        this.secrets = secrets;
+        this.hasSecret = hasSecret;
+        this.registry = registry;
+        this.section = section.text();
+        this.type = type;
+    }
+
+    /** Divides the 4,096 sections of a form with {@code XYZ} among the slices. */
+    public static Stream<SectionName> sectionsOf(Section kind, DirectorySlice slice) {
+        return IntStream.iterate(slice.index(), it -> it < 4_096, it -> it + DirectorySlice.COUNT)
+                .mapToObj(it -> kind.at(HexFormat.of().toHexDigits(it, 3)));
+    }
+
+    public Optional<T> find(String name) {
+        return registry.find(section, name).map(this::read);
+    }
+
+    /** As {@link Registry#list}. Leaves out damaged rows, so that the others can be used. */
+    public List<Map.Entry<String, T>> list(String after, int limit) {
+        List<Map.Entry<String, T>> sound = new ArrayList<>();
+        String last = after;
+        boolean hasMore = true;
+        while (hasMore && sound.size() < limit) {
+            int wanted = limit - sound.size();
+            List<Registry.Row> rows = registry.list(section, last, wanted);
+            for (Registry.Row row : rows) {
+                readIfSound(row).ifPresent(it -> sound.add(Map.entry(row.name(), it)));
+                last = row.name();
+            }
+            hasMore = rows.size() == wanted;
+        }
+        return sound;
+    }
+
+    /** All rows, of a section that is bounded. */
+    public List<Map.Entry<String, T>> all() {
+        return stream().toList();
+    }
+
+    /** All rows. Reads as they are needed. */
+    public Stream<Map.Entry<String, T>> stream() {
+        return Stream.iterate(
+                        list("", PAGE),
+                        page -> !page.isEmpty(),
+                        page ->
+                                page.size() < PAGE
+                                        ? List.of()
+                                        : list(page.getLast().getKey(), PAGE))
+                .flatMap(List::stream);
+    }
+
+    /** As {@link #find}, but a damaged row counts as none. */
+    public Optional<T> findIfSound(String name) {
+        return registry.find(section, name).flatMap(this::readIfSound);
+    }
+
+    /** Returns false, and changes nothing, if a row has this name. */
+    public boolean add(String name, T value) {
+        return registry.add(new Registry.Row(section, name, write(name, value)));
+    }
+
+    /** Returns whether there was a damaged row. */
+    public boolean deleteIfDamaged(String name) {
+        return registry.find(section, name)
+                .filter(it -> readIfSound(it).isEmpty())
+                .map(registry::delete)
+                .orElse(false);
+    }
+
+    /** Returns whether there was a damaged row, and this call has replaced it. */
+    public boolean replaceIfDamaged(String name, Supplier<T> value) {
+        return registry.find(section, name)
+                .filter(it -> readIfSound(it).isEmpty())
+                .map(it -> registry.replace(it, write(name, value.get())))
+                .orElse(false);
+    }
+
+    /** Succeeds if there is no such row, and if it is damaged. */
+    public void delete(String name) {
+        for (int i = 0; i < ATTEMPTS; i++) {
+            if (registry.find(section, name).map(registry::delete).orElse(true)) {
+                return;
+            }
+        }
+        throw overtaken();
+    }
+
+    /**
+     * Adds, replaces or deletes a row atomically, and returns what it is afterwards.
+     *
+     * @param change is called again if another change came first; may throw to change nothing
+     */
+    public Optional<T> update(String name, UnaryOperator<Optional<T>> change) {
+        for (int i = 0; i < ATTEMPTS; i++) {
+            Optional<Registry.Row> row = registry.find(section, name);
+            Optional<T> before = row.map(this::read);
+            Optional<T> after = change.apply(before);
+            if (after.equals(before) || store(name, row, after)) {
+                return after;
+            }
+            // The clock's last digits differ between writers, who would otherwise collide again.
+            LockSupport.parkNanos(
+                    Math.floorMod(System.nanoTime() * 7919, (i + 1) * PAUSE_STEP.toNanos()));
+        }
+        throw overtaken();
+    }
+
+    private static MailException overtaken() {
+        return new MailException(MailError.UNAVAILABLE, "too many changes at once: try again");
+    }
+
+    private boolean store(String name, Optional<Registry.Row> row, Optional<T> next) {
+        if (row.isEmpty()) {
+            return add(name, next.orElseThrow());
+        }
+        return next.isEmpty()
+                ? registry.delete(row.get())
+                : registry.replace(row.get(), write(name, next.get()));
+    }
+
+    private T read(Registry.Row row) {
+        return readIfSound(row)
+                .orElseThrow(() ->
+                        new MailException(
+                                MailError.CORRUPTION,
+                                "a stored record is damaged: the log of the mailbox node names it"));
+    }
+
+    private Optional<T> readIfSound(Registry.Row row) {
+        String json = new String(secrets.open(row).toArray(), StandardCharsets.UTF_8);
+        Optional<T> value =
+                Optional.of(json)
+                        .filter(it -> ChecksummedJson.isSound(it, section, row.name()))
+                        .flatMap(this::parse);
+        if (value.isEmpty()) {
+            log.atWarn()
+                    .addKeyValue("section", section)
+                    .addKeyValue("row", row.name())
+                    .log("Stored record is damaged");
+        }
+        return value;
+    }
+
+    /**
+     * A row with the right checksum that cannot be read is of a later version, and must not be
+     * deleted as damaged.
+     */
+    private Optional<T> parse(String json) {
+        try {
+            return Optional.of(RecordJson.readResult(type, json));
+        } catch (MailException _) {
+            if (ChecksummedJson.hasChecksum(json)) {
+                throw ChecksummedFrame.newer();
+            }
+            return Optional.empty();
+        }
+    }
+
+    private Octets write(String name, T value) {
+        Octets json =
+                Octets.wrap(
+                        ChecksummedJson.seal(RecordJson.write(value), section, name)
+                                .getBytes(StandardCharsets.UTF_8));
+        return hasSecret.test(value) ? secrets.seal(section, name, json) : json;
+    }
+}

@@ -1,0 +1,214 @@
+package io.culver.node.frame.audit;
+
+import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.owner.CallOrigin;
+import io.culver.mailbox.owner.LogReceiver;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailException;
+import io.culver.model.Release;
+import io.culver.node.frame.api.Caller;
+import io.culver.node.frame.api.PrivateText;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records what was done to the ways into an account, and by whom. The account's log cannot have
+ * this, as it takes no entry while the account is moved or damaged. Thread-safe.
+ *
+ * <p>Recording does not fail: the change is made, and its result may be shown only once.
+ */
+public final class AccessTrail {
+    private static final Logger log = LoggerFactory.getLogger(AccessTrail.class);
+
+    /** What was done. A version cannot read a row or a result with a kind that it does not know. */
+    public enum Kind {
+        PASSWORD_CHANGED,
+        APP_PASSWORD_ADDED,
+        APP_PASSWORD_REVOKED,
+        SECOND_FACTOR_ON,
+        SECOND_FACTOR_OFF,
+        FORWARD_ADDED,
+        ACTS_FOR_OTHERS_ON,
+        ACTS_FOR_OTHERS_OFF,
+        RECOVERY_CODES_MADE,
+        LOGIN_LINK_MADE,
+        LOGIN_LINK_USED,
+        SESSIONS_ENDED,
+        FORWARD_REMOVED,
+        DISCARD_ADDED,
+        DISCARD_REMOVED,
+        FILTER_CHANGED,
+        SHARE_ADDED,
+        SHARE_REMOVED,
+        PUSH_ADDED,
+        PUSH_RENEWED,
+        PUSH_REMOVED,
+        CONSENT_GIVEN,
+        CONSENT_WITHDRAWN,
+        MAIL_EXPORTED,
+        ACCOUNT_COPIED,
+        OPENED_BY_OTHER,
+        SENDER_ADDED,
+        SENDER_REMOVED;
+
+        /** The first release that knows this kind. */
+        public Release since() {
+            return compareTo(SESSIONS_ENDED) <= 0 ? Release.V0_4 : Release.V0_5;
+        }
+    }
+
+    /**
+     * One line of a result. Version 0.4 stored and sent the fields up to {@code address}.
+     *
+     * @param time of the latest event
+     * @param detail as in {@link AccessEvent}
+     * @param by absent for the operator, the server, and people whose name is unknown
+     * @param byUser whether it was the account's own user
+     * @param address of the client, if that was the user
+     * @param abridged whether it counts events whose details had no room
+     */
+    public record Step(
+            Instant time,
+            Kind kind,
+            Optional<PrivateText> detail,
+            Optional<LoginName> by,
+            boolean byUser,
+            Optional<String> address,
+            Optional<TrailAuthor.Role> role,
+            Optional<String> program,
+            Optional<AccessEvent.SharedRights> share,
+            Optional<Repeated> repeated,
+            boolean abridged) {
+        /** The role, also in a line of 0.4. */
+        public TrailAuthor.Role authorsRole() {
+            return role.orElseGet(() -> TrailLine.from(this).by().role());
+        }
+    }
+
+    /** How often the same happened on one day, and when for the first time. */
+    public record Repeated(long count, Instant first) {}
+
+    /** The latest first. */
+    public record Steps(List<Step> changes, Optional<String> next) {
+        /** Without the kinds that a release does not know. */
+        public Steps knownTo(Release reader) {
+            return new Steps(
+                    changes.stream().filter(it -> !reader.isBefore(it.kind().since())).toList(),
+                    next);
+        }
+    }
+
+    private final TrailRows rows;
+    private final TrailAuthors authors;
+    private final BooleanSupplier isPrimary;
+    private final List<Function<LogReceiver.Decided, List<AccessEvent>>> finders =
+            new CopyOnWriteArrayList<>();
+    private final List<Predicate<LogReceiver.Decided>> senders = new CopyOnWriteArrayList<>();
+    private volatile Predicate<AccountId> isArriving = _ -> false;
+
+    AccessTrail(TrailRows rows, TrailAuthors authors, BooleanSupplier isPrimary) {
+        this.rows = rows;
+        this.authors = authors;
+        this.isPrimary = isPrimary;
+    }
+
+    /**
+     * Adds what finds the events in a committed change of rights or annotations.
+     *
+     * @param sends whether a change sends mail elsewhere. A password that may not send cannot make
+     *     it
+     */
+    public void watch(
+            Function<LogReceiver.Decided, List<AccessEvent>> finder,
+            Predicate<LogReceiver.Decided> sends) {
+        finders.add(finder);
+        senders.add(sends);
+    }
+
+    boolean sendsMail(LogReceiver.Decided step) {
+        return step.change() instanceof Change.MetadataChanged
+                && senders.stream().anyMatch(it -> it.test(step));
+    }
+
+    /** Sets which accounts an unpack or a move is writing. They bring their history along. */
+    public void ignoreCommitsOf(Predicate<AccountId> arriving) {
+        isArriving = arriving;
+    }
+
+    /** Records a change that the current call has made. */
+    public void record(AccountId account, AccessEvent event) {
+        write(account, List.of(event), () -> current(account), Optional.empty());
+    }
+
+    /** Records a change by a caller, who need not be that of the current call. */
+    public void record(Caller caller, AccountId account, Kind kind) {
+        TrailAuthor by =
+                caller.owns(account)
+                        ? TrailAuthor.user(
+                                caller.address().map(InetSocketAddress::getHostString),
+                                Optional.empty())
+                        : TrailAuthor.administrator(caller.name());
+        write(account, List.of(AccessEvent.of(kind)), () -> by, Optional.empty());
+    }
+
+    /** Records a use that may take many calls. See {@link TrailLimits#ONE_USE}. */
+    public void recordUse(AccountId account, AccessEvent event) {
+        recordUse(account, event, () -> current(account));
+    }
+
+    void recordUse(AccountId account, AccessEvent event, Supplier<TrailAuthor> by) {
+        write(account, List.of(event), by, Optional.of(TrailLimits.ONE_USE));
+    }
+
+    /**
+     * Records the events of entries that were appended. Entries without any cost no call of the
+     * store.
+     */
+    void committed(AccountId account, List<LogReceiver.Decided> entries) {
+        for (LogReceiver.Decided step : entries) {
+            boolean mayMatter =
+                    step.change() instanceof Change.AclChanged
+                            || step.change() instanceof Change.MetadataChanged;
+            if (mayMatter && !isArriving.test(account)) {
+                List<AccessEvent> events =
+                        finders.stream().flatMap(it -> it.apply(step).stream()).toList();
+                write(account, events, () -> authors.of(account, step), Optional.empty());
+            }
+        }
+    }
+
+    private TrailAuthor current(AccountId account) {
+        return authors.of(account, CallOrigin.current(), CallOrigin.consoleUser());
+    }
+
+    private void write(
+            AccountId account,
+            List<AccessEvent> events,
+            Supplier<TrailAuthor> by,
+            Optional<Duration> quiet) {
+        if (events.isEmpty() || !isPrimary.getAsBoolean()) {
+            return;
+        }
+        try {
+            rows.add(account, events, by.get(), quiet);
+        } catch (MailException failure) {
+            log.atWarn()
+                    .addKeyValue("account", account)
+                    .addKeyValue(
+                            "kinds", events.stream().map(AccessEvent::kind).distinct().toList())
+                    .addKeyValue("reason", failure.getMessage())
+                    .log("Change of access is missing from the user's history");
+        }
+    }
+}

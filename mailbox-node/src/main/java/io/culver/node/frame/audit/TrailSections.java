@@ -1,0 +1,37 @@
+package io.culver.node.frame.audit;
+
+import static io.culver.storage.catalogue.Fate.Hold.EXPORTED;
+import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
+import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
+import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
+
+import io.culver.storage.catalogue.Bound;
+import io.culver.storage.catalogue.Erasure;
+import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Section;
+import java.util.List;
+
+/** What the registry stores of the history of access. */
+public final class TrailSections {
+    /** A standby of 0.4 accepts these sections because they begin with {@code journal-}. */
+    static final Section DAYS =
+            new Section(
+                    "journal-access ACCOUNT",
+                    "day, the latest first",
+                    "the history of access",
+                    new Bound("92", "one a day"),
+                    Fate.ofAccount(SHIPPED, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL));
+
+    /** Only nodes of 0.4 add lines here. They cannot read other kinds, and keep only 50 lines. */
+    static final Section OF_0_4 =
+            new Section(
+                    "access-XYZ",
+                    Section.ACCOUNT_ID,
+                    "the history of access that 0.4 wrote",
+                    Bound.readByName("N / 4,096"),
+                    Fate.ofAccount(SHIPPED, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL));
+
+    public static final List<Section> ALL = List.of(DAYS, OF_0_4);
+
+    private TrailSections() {}
+}

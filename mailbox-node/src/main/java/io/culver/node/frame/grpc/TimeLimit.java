@@ -1,0 +1,101 @@
+package io.culver.node.frame.grpc;
+
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.frame.api.Description;
+import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.OperationType;
+import io.culver.proto.GrpcErrors;
+import io.culver.proto.mailbox.v1.RunRequest;
+import io.culver.storage.WritePermit;
+import io.grpc.Context;
+import io.grpc.StatusException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Keeps a request for a change from taking effect after its caller has given up, and makes {@code
+ * UNAVAILABLE} mean that nothing was written. For one request. ADR 0099
+ */
+public final class TimeLimit {
+    /** From sending a request to its last write. Clocks may differ by half a minute. */
+    public static final Duration OF_CHANGE = Duration.ofSeconds(40);
+
+    /** Identifies the cause between processes. The node's time follows. */
+    private static final String LATE = "the request arrived after its time limit, at ";
+
+    private final Clock clock;
+    private final Instant end;
+    private final boolean isLong;
+    private final BooleanSupplier isCallerGone;
+    private volatile boolean hasWritten;
+
+    /**
+     * Creates the limit.
+     *
+     * @param isLong whether the work only has to begin in time, and continues while its caller
+     *     waits
+     */
+    TimeLimit(Clock clock, Instant end, boolean isLong, BooleanSupplier isCallerGone) {
+        this.clock = clock;
+        this.end = end;
+        this.isLong = isLong;
+        this.isCallerGone = isCallerGone;
+    }
+
+    /** For the current call. Requests of versions before 0.6 have no limit. */
+    static TimeLimit of(RunRequest request, Operation<?, ?> operation, Clock clock) {
+        Description description = OperationType.of(operation).description();
+        boolean isLong =
+                operation.isTask()
+                        ? !request.getAsTask()
+                        : description.takesLong()
+                                || (description.reportsProgress() && !description.task());
+        Instant end =
+                request.getNotAfter() == 0
+                        ? Instant.MAX
+                        : Instant.ofEpochMilli(request.getNotAfter());
+        return new TimeLimit(clock, end, isLong, Context.current()::isCancelled);
+    }
+
+    /**
+     * Does the work. A failure after its first write is an {@code OUTCOME_UNKNOWN}, unless it is a
+     * refusal.
+     */
+    <T> T run(Supplier<T> work) {
+        if (isOver()) {
+            throw new MailException(MailError.UNAVAILABLE, LATE + clock.instant());
+        }
+        try {
+            return new WritePermit(this::requireWanted, () -> hasWritten = true).get(work);
+        } catch (MailException failure) {
+            throw hasWritten ? failure.afterWrite() : failure;
+        }
+    }
+
+    /** The time of the node, if it has refused a request as late. */
+    static Optional<Instant> timeOfRefusal(StatusException failure) {
+        return GrpcErrors.refusal(GrpcErrors.unchecked(failure))
+                .map(MailException::getMessage)
+                .filter(it -> it.startsWith(LATE))
+                .map(it -> Instant.parse(it.substring(LATE.length())));
+    }
+
+    private boolean isOver() {
+        return clock.instant().isAfter(end);
+    }
+
+    /** A change that has begun is completed without its caller, as long as there is time. */
+    private void requireWanted() {
+        boolean isGivenUp =
+                isCallerGone.getAsBoolean() ? isOver() || !hasWritten : isOver() && !isLong;
+        if (isGivenUp) {
+            throw new MailException(
+                    MailError.UNAVAILABLE, "the request took longer than its time limit");
+        }
+    }
+}

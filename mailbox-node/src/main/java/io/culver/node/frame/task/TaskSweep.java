@@ -1,0 +1,63 @@
+package io.culver.node.frame.task;
+
+import io.culver.mailbox.round.Round;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Deletes tasks that ended long ago. The node that first finds it due does it. */
+final class TaskSweep {
+
+    private TaskSweep() {}
+
+    static Round round(TaskRows rows, Clock clock) {
+        return Round.every(
+                TaskLimits.SWEEP_CHECK, "ended-tasks", _ -> runIfDue(rows, clock.instant()));
+    }
+
+    static void runIfDue(TaskRows rows, Instant time) {
+        TaskQueue seen = rows.queue();
+        Instant now = time.truncatedTo(ChronoUnit.MILLIS);
+        if (seen.sections().isEmpty() || now.isBefore(seen.swept().plus(TaskLimits.SWEEP))) {
+            return;
+        }
+        TaskQueue queue =
+                rows.changeQueue(it -> it.swept().equals(seen.swept()) ? it.sweptAt(now) : it);
+        if (queue.swept().equals(now)) {
+            run(rows, queue, now);
+        }
+    }
+
+    static void run(TaskRows rows, TaskQueue queue, Instant now) {
+        for (long section : queue.sections()) {
+            var kept = new AtomicLong(queue.count(it -> TaskRows.section(it.number()) == section));
+            var deleted = new AtomicLong();
+            rows.in(section, Long.MAX_VALUE)
+                    .forEach(row -> {
+                        boolean isCrowdedOut = row.number() <= queue.last() - TaskLimits.KEPT_TASKS;
+                        if (row.ended()
+                                .filter(it -> isCrowdedOut || now.isAfter(it.plus(TaskLimits.KEPT)))
+                                .isPresent()) {
+                            rows.delete(row.number());
+                            deleted.incrementAndGet();
+                        } else {
+                            kept.incrementAndGet();
+                        }
+                    });
+            // The task of a user has its number before any queue has the task.
+            boolean mayBeNew =
+                    deleted.get() == 0
+                            && !queue.holders().isEmpty()
+                            && section >= TaskRows.section(queue.last() - TaskLimits.KEPT_TASKS);
+            if (kept.get() == 0 && !mayBeNew) {
+                boolean isFull = section < TaskRows.section(queue.last());
+                var _ =
+                        rows.changeQueue(it ->
+                                isFull || it.last() == queue.last()
+                                        ? it.withoutSection(section)
+                                        : it);
+            }
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** The gRPC service {@code Operations}, and its client. */
-@NullMarked
-package io.culver.node.grpc;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The stored forms of what is recorded about object storage. */
-@NullMarked
-package io.culver.node.objects.codec;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Reads old mail and index files from the buckets. {@link io.culver.node.objects.read.ParcelBlobs}
- * takes the place of the store's blobs; it and its caches live as long as the node.
- */
-@NullMarked
-package io.culver.node.objects.read;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The history of an account, and bringing mail back. */
-@NullMarked
-package io.culver.node.past;
-
-import org.jspecify.annotations.NullMarked;

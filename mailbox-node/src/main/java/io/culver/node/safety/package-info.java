@@ -1,5 +1,0 @@
-/** The settings through which others get an account's mail, or act in its name. */
-@NullMarked
-package io.culver.node.safety;
-
-import org.jspecify.annotations.NullMarked;

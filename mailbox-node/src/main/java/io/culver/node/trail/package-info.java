@@ -1,5 +1,0 @@
-/** The history of access: who has changed the ways into an account, or taken its mail. ADR 0086 */
-@NullMarked
-package io.culver.node.trail;
-
-import org.jspecify.annotations.NullMarked;

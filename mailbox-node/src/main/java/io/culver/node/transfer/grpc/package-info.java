@@ -1,5 +1,0 @@
-/** The gRPC services by which accounts arrive, leave, and follow another server. */
-@NullMarked
-package io.culver.node.transfer.grpc;
-
-import org.jspecify.annotations.NullMarked;

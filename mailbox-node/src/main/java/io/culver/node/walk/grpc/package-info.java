@@ -1,5 +1,0 @@
-/** Jobs for accounts between mailbox nodes. */
-@NullMarked
-package io.culver.node.walk.grpc;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,102 @@
+package io.culver.node.admin.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.culver.mailbox.handover.Roster;
+import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.Version;
+import io.culver.node.admin.cluster.Health.Verdict;
+import io.culver.node.frame.api.Sensors;
+import io.culver.node.frame.api.Surroundings;
+import io.culver.proto.routing.Nodes;
+import io.culver.testkit.ManualClock;
+import io.grpc.ManagedChannel;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class HealthCheckTest {
+    private final ManualClock clock = new ManualClock();
+    private final Roster roster = new Roster("mailbox", clock);
+    private final Map<String, Integer> expected = new HashMap<>(Map.of("lmtp", 1));
+    private final ManagedChannel channel = InProcessChannelBuilder.forName("unused").build();
+    private final Nodes one = Nodes.one(channel);
+    private final AtomicBoolean responds = new AtomicBoolean(true);
+    private final Surroundings process =
+            new Surroundings(
+                    Path.of(""),
+                    () -> channel,
+                    one,
+                    Optional.of(one),
+                    new Sensors(Optional.of(roster), () -> expected));
+    private final HealthCheck check =
+            new HealthCheck(
+                    process,
+                    new StoreWatch(responds::get, Runnable::run, clock),
+                    MemoryStore.open().layout(),
+                    () -> false,
+                    clock);
+
+    private static Roster.Member member(String role, String name) {
+        return new Roster.Member(role, name, name, Optional.of(Version.OWN));
+    }
+
+    @BeforeEach
+    void connect() {
+        Stream.of("mailbox", "search", "lmtp", "frontend-imap")
+                .forEach(it -> roster.add(member(it, it)));
+        roster.add(member("lmtp", "second"));
+        clock.advance(Roster.DISCOVERY);
+    }
+
+    @AfterEach
+    void close() {
+        channel.shutdownNow();
+    }
+
+    private void assertSays(Verdict verdict, String... faults) {
+        Health health = check.now();
+        assertEquals(
+                List.of(faults), health.faults().stream().map(Health.Shortfall::line).toList());
+        assertEquals(verdict, health.verdict());
+    }
+
+    @Test
+    void oneLostProcessDegradesAndTheLastOneIsAnOutage() {
+        assertSays(Verdict.OK);
+        Instant time = clock.instant();
+        roster.remove(member("lmtp", "second"));
+        clock.advance(Duration.ofMinutes(1));
+        assertSays(Verdict.DEGRADED, "lmtp: 1 of 2 since " + time + "; lost: second");
+        roster.leave("lmtp");
+        assertSays(Verdict.DOWN, "lmtp: 0 of 1 since " + time + "; lost: second");
+    }
+
+    @Test
+    void aProcessThatNeverStartedIsMissing() {
+        expected.put("search", 2);
+        assertSays(Verdict.DEGRADED, "search: 1 of 2");
+    }
+
+    @Test
+    void aNodeThatNobodyFindsStillKnowsSinceWhenTheStoreIsAway() {
+        roster.members().forEach(roster::remove);
+        assertEquals(Verdict.UNKNOWN, check.now().verdict());
+        Instant time = clock.instant();
+        responds.set(false);
+        assertFalse(check.storeResponds());
+        clock.advance(Duration.ofMinutes(1));
+        assertSays(Verdict.DOWN, "store: does not respond since " + time);
+    }
+}

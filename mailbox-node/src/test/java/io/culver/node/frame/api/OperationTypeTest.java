@@ -1,0 +1,64 @@
+package io.culver.node.frame.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.node.Operations;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** What the compiler cannot check of the listed operations. */
+class OperationTypeTest {
+    private static final String ALL = "io.culver.node.Operations#ALL";
+    private static final Set<Class<?>> PLAIN =
+            Set.of(boolean.class, Boolean.class, int.class, Integer.class, long.class, Long.class);
+
+    @ParameterizedTest
+    @FieldSource(ALL)
+    void hasANameOfItsOwn(OperationType type) {
+        assertTrue(type.name().matches("[a-z-]+( [a-z-]+)*"), type.name());
+        assertEquals(Optional.of(type), Operations.named(type.name()));
+    }
+
+    @ParameterizedTest
+    @FieldSource(ALL)
+    void describesItsArguments(OperationType type) {
+        for (Field field : type.arguments()) {
+            assertTrue(isValue(field.type()), field.name() + " needs a line in TextForms");
+            if (field.argument().repeats()) {
+                List<String> positions =
+                        type.arguments().stream()
+                                .filter(it ->
+                                        it.argument().option().isEmpty()
+                                                && it.argument().isInCommand())
+                                .map(Field::name)
+                                .toList();
+                assertEquals(field.name(), positions.getLast(), "only the last position repeats");
+                assertTrue(field.isRequired(), field.name() + " repeats, and so must be required");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @FieldSource(ALL)
+    void canBeSentWithItsResult(OperationType type) throws NoSuchMethodException {
+        assertSendable(type.record());
+        assertSendable(type.record().getMethod("run", Call.class).getReturnType());
+    }
+
+    private static void assertSendable(Class<?> type) {
+        if (!isValue(type)) {
+            assertTrue(type.isRecord(), type + " needs a line in TextForms");
+            assertTrue(Modifier.isPublic(type.getModifiers()), type + " must be public");
+            Field.allOf(type).forEach(field -> assertSendable(field.type()));
+        }
+    }
+
+    private static boolean isValue(Class<?> type) {
+        return PLAIN.contains(type) || TextForms.has(type);
+    }
+}
