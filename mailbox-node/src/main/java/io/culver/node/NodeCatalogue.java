@@ -8,6 +8,7 @@ import io.culver.node.admin.attention.AttentionSections;
 import io.culver.node.admin.domain.DomainSections;
 import io.culver.node.admin.figures.FigureSections;
 import io.culver.node.admin.listing.ListingSections;
+import io.culver.node.admin.sender.SenderSections;
 import io.culver.node.feature.backup.BackupSections;
 import io.culver.node.feature.hold.store.HoldSections;
 import io.culver.node.feature.jmap.push.PushSections;
@@ -44,6 +45,7 @@ public final class NodeCatalogue {
                                     HoldSections.ALL,
                                     PushSections.ALL,
                                     SendingSections.ALL,
+                                    SenderSections.ALL,
                                     ListingSections.ALL,
                                     NoticeSections.ALL,
                                     PastSections.ALL,

@@ -1,8 +1,6 @@
 package io.culver.node.admin.figures;
 
-import io.culver.accounts.directory.FoldedNames;
 import io.culver.accounts.store.AccountDirectory;
-import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.owner.AccountOwners;
@@ -11,8 +9,8 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.QuotaResource;
+import io.culver.node.admin.sender.TwinNames;
 import io.culver.node.frame.api.Table;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,11 +37,13 @@ public final class AccountTotals {
     private final AccountDirectory directory;
     private final AccountOwners owners;
     private final Table<Total> slices;
+    private final TwinNames twins;
 
     AccountTotals(AccountDirectory directory, AccountOwners owners, Registry registry) {
         this.directory = directory;
         this.owners = owners;
         slices = new Table<>(registry, FigureSections.SLICES.at(), Total.class);
+        twins = new TwinNames(directory);
     }
 
     /** Absent until each slice was counted once. */
@@ -74,13 +74,13 @@ public final class AccountTotals {
     void count(DirectorySlice slice, Runnable pause) {
         var accounts = new LongAdder();
         var storage = new LongAdder();
-        var twins = new LongAdder();
+        var twinNames = new LongAdder();
         directory.forEach(
                 slice,
                 entry -> {
                     pause.run();
                     accounts.increment();
-                    twins.add(FoldedNames.withTwins(entry, directory).size());
+                    twinNames.add(twins.of(entry).size());
                     storage.add(of(entry.account()).storage);
                 });
         String row = Integer.toString(slice.index());
@@ -90,7 +90,10 @@ public final class AccountTotals {
                         row,
                         _ ->
                                 Optional.of(
-                                        new Total(accounts.sum(), storage.sum(), twins.sum() > 0)));
+                                        new Total(
+                                                accounts.sum(),
+                                                storage.sum(),
+                                                twinNames.sum() > 0)));
     }
 
     /** An account that is damaged, or follows another server, counts without its mail. */
@@ -114,23 +117,18 @@ public final class AccountTotals {
     }
 
     /**
-     * Names that Postfix takes for another account's. Among many accounts, those of one slice in
-     * which the last count has found some.
+     * All {@link TwinNames} if there are few accounts. Otherwise those of one slice in which the
+     * last count has found some.
      */
     List<LoginName> twins() {
-        List<DirectoryEntry> entries = new ArrayList<>();
         AccountDirectory.Page first = firstPage();
         if (first.next().isEmpty()) {
-            first.entries().forEach(it -> entries.add(it.entry()));
-        } else {
-            slices.stream()
-                    .filter(it -> it.getValue().hasTwins)
-                    .findFirst()
-                    .map(it -> new DirectorySlice(Integer.parseInt(it.getKey())))
-                    .ifPresent(it -> directory.forEach(it, entries::add));
+            return first.entries().stream().flatMap(it -> twins.of(it.entry()).stream()).toList();
         }
-        return entries.stream()
-                .flatMap(it -> FoldedNames.withTwins(it, directory).stream())
-                .toList();
+        return slices.stream()
+                .filter(it -> it.getValue().hasTwins)
+                .findFirst()
+                .map(it -> twins.in(new DirectorySlice(Integer.parseInt(it.getKey()))))
+                .orElse(List.of());
     }
 }

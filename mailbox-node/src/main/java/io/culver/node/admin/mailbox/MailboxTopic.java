@@ -1,11 +1,14 @@
 package io.culver.node.admin.mailbox;
 
+import io.culver.accounts.AccountService;
+import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.model.AccountId;
-import io.culver.node.feature.jmap.send.Delegates;
+import io.culver.node.admin.sender.Delegates;
+import io.culver.node.admin.sender.SendingRights;
 import io.culver.node.frame.access.Access;
 import io.culver.node.frame.access.AccessTopic;
 import io.culver.node.frame.access.OwnPassword;
@@ -15,7 +18,7 @@ import io.culver.node.frame.audit.AccessTrail;
 import java.util.List;
 import java.util.Map;
 
-/** Mailboxes, and who shares them. */
+/** Mailboxes, who shares them, and who may send for their account. */
 public record MailboxTopic(
         AccountOwners owners,
         AclIdentifiers identifiers,
@@ -44,18 +47,26 @@ public record MailboxTopic(
                             "Lists, changes and shares mailboxes, and sets which one is for sent mail and the like."));
 
     public static MailboxTopic of(MailboxService core, AccessTopic access, AccessTrail trail) {
-
+        SendingRights senders = sendingRights(core.accounts());
+        senders.rule().delegateBy(senders.delegates()::users);
         return new MailboxTopic(
                 core.mail().owners(),
                 core.mail().identifiers(),
                 access.access(),
                 access.ownPassword(),
                 givenShares(core),
-                new Delegates(
-                        core.accounts().store().registry(),
-                        core.accounts().store().directory(),
-                        core.accounts().names()),
+                senders.delegates(),
                 trail);
+    }
+
+    public static SendingRights sendingRights(AccountService accounts) {
+        AccountStore store = accounts.store();
+        return new SendingRights(
+                store.directory(),
+                accounts.forms(),
+                accounts.appPasswords(),
+                accounts.recipients().senderRule(),
+                new Delegates(store.registry(), store.directory(), accounts.names()));
     }
 
     public static GivenShares givenShares(MailboxService core) {

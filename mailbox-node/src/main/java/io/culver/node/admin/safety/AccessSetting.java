@@ -2,7 +2,7 @@ package io.culver.node.admin.safety;
 
 import io.culver.mailbox.owner.LogReceiver;
 import io.culver.node.admin.sieve.FilterEvents;
-import io.culver.node.feature.past.history.SupportConsent;
+import io.culver.node.frame.access.SupportConsent;
 import io.culver.node.frame.audit.AccessEvent;
 import io.culver.node.frame.audit.AccessTrail;
 import io.culver.node.frame.audit.IdentityTargets;

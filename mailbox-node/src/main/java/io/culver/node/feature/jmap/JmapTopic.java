@@ -1,14 +1,13 @@
 package io.culver.node.feature.jmap;
 
-import io.culver.accounts.AccountService;
 import io.culver.accounts.directory.NameForms;
-import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.contents.ReadContents;
 import io.culver.mailbox.round.Round;
+import io.culver.node.admin.mailbox.MailboxTopic;
 import io.culver.node.admin.sieve.RelaySetting;
 import io.culver.node.admin.sieve.VacationNotes;
 import io.culver.node.feature.jmap.grpc.CallingLogin;
@@ -23,10 +22,8 @@ import io.culver.node.feature.jmap.push.PushSubscriptions;
 import io.culver.node.feature.jmap.push.PushedStates;
 import io.culver.node.feature.jmap.push.RefusalLog;
 import io.culver.node.feature.jmap.push.VapidKey;
-import io.culver.node.feature.jmap.send.Delegates;
 import io.culver.node.feature.jmap.send.EmailSender;
 import io.culver.node.feature.jmap.send.RenamedIdentities;
-import io.culver.node.feature.jmap.send.SendingRights;
 import io.culver.node.feature.jmap.send.SentCounts;
 import io.culver.node.feature.webhook.Webhooks;
 import io.culver.node.frame.api.OutsideAddresses;
@@ -57,8 +54,7 @@ public record JmapTopic(
         var uploads = new UploadedBlobs(files, registry, node.clock());
         var counts = new SentCounts(registry, relay.recipientsPerHour());
         NameForms forms = core.accounts().forms();
-        var rights = sendingRights(core.accounts());
-        rights.rule().delegateBy(rights.delegates()::users);
+        var rights = MailboxTopic.sendingRights(core.accounts());
         core.accounts()
                 .accounts()
                 .names()
@@ -131,15 +127,5 @@ public record JmapTopic(
     @Override
     public void close() {
         http.close();
-    }
-
-    public static SendingRights sendingRights(AccountService accounts) {
-        AccountStore store = accounts.store();
-        return new SendingRights(
-                store.directory(),
-                accounts.forms(),
-                accounts.appPasswords(),
-                accounts.recipients().senderRule(),
-                new Delegates(store.registry(), store.directory(), accounts.names()));
     }
 }

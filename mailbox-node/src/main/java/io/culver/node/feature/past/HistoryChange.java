@@ -8,7 +8,7 @@ import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.node.feature.past.history.AccountHistory;
-import io.culver.node.feature.past.history.SupportConsent;
+import io.culver.node.frame.access.SupportConsent;
 import io.culver.node.frame.api.TextForms;
 import java.time.Instant;
 import java.util.List;

@@ -12,6 +12,7 @@ import io.culver.model.AnnotationName;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.email.SenderIdentity;
+import io.culver.node.admin.sender.SendingRights;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

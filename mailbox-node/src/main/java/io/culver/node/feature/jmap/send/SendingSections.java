@@ -2,7 +2,6 @@ package io.culver.node.feature.jmap.send;
 
 import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
 import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
-import static io.culver.storage.catalogue.Fate.Rescue.AS_SETTING;
 import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 
@@ -22,21 +21,7 @@ public final class SendingSections {
                     Bound.readByName("N / 4,096"),
                     Fate.ofAccount(LOCAL, CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
-    /** A standby of 0.4 accepts these sections because they begin with {@code journal-}. */
-    public static final Section DELEGATES =
-            new Section(
-                    "journal-senders-XYZ",
-                    Section.ACCOUNT_ID,
-                    "rights to send under another account's addresses",
-                    Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(
-                            Fate.Standby.SHIPPED,
-                            Fate.Pack.DROPPED,
-                            IGNORED,
-                            AS_SETTING,
-                            Erasure.WITH_MAIL));
-
-    public static final List<Section> ALL = List.of(SENT, DELEGATES);
+    public static final List<Section> ALL = List.of(SENT);
 
     private SendingSections() {}
 }

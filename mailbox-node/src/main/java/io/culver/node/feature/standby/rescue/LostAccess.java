@@ -3,7 +3,7 @@ package io.culver.node.feature.standby.rescue;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.Octets;
-import io.culver.node.feature.jmap.send.Delegates;
+import io.culver.node.admin.sender.Delegates;
 import io.culver.node.feature.standby.store.AccessRows;
 import io.culver.node.feature.standby.store.SiteRecords;
 import io.culver.node.frame.access.LoginDemands;

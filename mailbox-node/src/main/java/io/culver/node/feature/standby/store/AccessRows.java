@@ -2,7 +2,7 @@ package io.culver.node.feature.standby.store;
 
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.node.feature.jmap.send.Delegates;
+import io.culver.node.admin.sender.Delegates;
 import io.culver.node.feature.standby.link.Invitation;
 import io.culver.node.frame.access.LoginDemands;
 import io.culver.node.frame.api.RecordJson;

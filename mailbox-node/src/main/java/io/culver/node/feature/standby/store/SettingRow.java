@@ -3,7 +3,7 @@ package io.culver.node.feature.standby.store;
 import io.culver.accounts.store.AccountSections;
 import io.culver.node.admin.domain.DomainSections;
 import io.culver.node.admin.listing.ListingSections;
-import io.culver.node.feature.jmap.send.SendingSections;
+import io.culver.node.admin.sender.SenderSections;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.webhook.feed.EventSections;
 import io.culver.node.frame.access.AccessSections;
@@ -37,7 +37,7 @@ public enum SettingRow {
             case SUSPENSION -> List.of(AccountSections.SUSPENDED);
             case GROUP_ADDRESS -> List.of(AccountSections.GROUP_ADDRESSES);
             case PERSON -> List.of(ListingSections.PERSON);
-            case SENDERS -> List.of(SendingSections.DELEGATES);
+            case SENDERS -> List.of(SenderSections.DELEGATES);
             case DEMANDS -> List.of(AccessSections.DEMANDS);
         };
     }

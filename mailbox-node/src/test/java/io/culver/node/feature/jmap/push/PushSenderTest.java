@@ -11,8 +11,8 @@ import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
 import io.culver.model.MailboxName;
+import io.culver.node.admin.mailbox.MailboxTopic;
 import io.culver.node.admin.sieve.VacationNotes;
-import io.culver.node.feature.jmap.JmapTopic;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.UUID;
@@ -64,7 +64,7 @@ class PushSenderTest extends PushFixture {
                 subscriptionsIn(registry),
                 new PushedStates(
                         owners,
-                        JmapTopic.sendingRights(core.accounts()),
+                        MailboxTopic.sendingRights(core.accounts()),
                         new VacationNotes(owners, forms)));
     }
 

@@ -1,4 +1,4 @@
-package io.culver.node.feature.jmap.send;
+package io.culver.node.admin.sender;
 
 import io.culver.accounts.credential.AppPasswords;
 import io.culver.accounts.directory.NameForms;
@@ -58,7 +58,7 @@ public record SendingRights(
     }
 
     /** The login name and the aliases, without a catch-all. */
-    List<String> ownAddresses(DirectoryEntry entry) {
+    public List<String> ownAddresses(DirectoryEntry entry) {
         return Stream.concat(
                         Stream.of(entry.login()),
                         entry.aliases().stream().sorted(Comparator.comparing(LoginName::value)))
@@ -86,7 +86,7 @@ public record SendingRights(
     }
 
     /** In any case, but not with letters that only become the user's when a name is normalized. */
-    boolean allows(Identity login, String address) {
+    public boolean allows(Identity login, String address) {
         LoginName name;
         try {
             name = new LoginName(address);

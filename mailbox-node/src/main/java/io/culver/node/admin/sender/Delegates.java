@@ -1,4 +1,4 @@
-package io.culver.node.feature.jmap.send;
+package io.culver.node.admin.sender;
 
 import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.store.AccountDirectory;
@@ -73,7 +73,7 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
                 .toList();
     }
 
-    boolean has(AccountId owner, AccountId user) {
+    public boolean has(AccountId owner, AccountId user) {
         return row(owner).delegates.stream().anyMatch(it -> it.isOf(user));
     }
 
@@ -182,7 +182,7 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
     }
 
     private Table<Row> table(AccountId account) {
-        return new Table<>(registry, SendingSections.DELEGATES.of(account), Row.class);
+        return new Table<>(registry, SenderSections.DELEGATES.of(account), Row.class);
     }
 
     private static AccountId parse(String id) {

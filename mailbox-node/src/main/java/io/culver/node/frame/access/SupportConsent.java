@@ -1,4 +1,4 @@
-package io.culver.node.feature.past.history;
+package io.culver.node.frame.access;
 
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.Request;

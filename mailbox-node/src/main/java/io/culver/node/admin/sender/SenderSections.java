@@ -1,0 +1,31 @@
+package io.culver.node.admin.sender;
+
+import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
+import static io.culver.storage.catalogue.Fate.Rescue.AS_SETTING;
+
+import io.culver.storage.catalogue.Bound;
+import io.culver.storage.catalogue.Erasure;
+import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Section;
+import java.util.List;
+
+/** What the registry stores about senders. */
+public final class SenderSections {
+    /** A standby of 0.4 accepts these sections because they begin with {@code journal-}. */
+    public static final Section DELEGATES =
+            new Section(
+                    "journal-senders-XYZ",
+                    Section.ACCOUNT_ID,
+                    "rights to send under another account's addresses",
+                    Bound.readByName("N / 4,096"),
+                    Fate.ofAccount(
+                            Fate.Standby.SHIPPED,
+                            Fate.Pack.DROPPED,
+                            IGNORED,
+                            AS_SETTING,
+                            Erasure.WITH_MAIL));
+
+    public static final List<Section> ALL = List.of(DELEGATES);
+
+    private SenderSections() {}
+}
