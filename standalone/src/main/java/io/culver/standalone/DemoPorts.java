@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public final class DemoPorts {
     /** As in {@code culver.yml}; the demo picks free ports for the others. */
-    static final Map<String, String> DEFAULTS =
+    public static final Map<String, String> DEFAULTS =
             Map.of("--address", "127.0.0.1", "--port", "1143", "--tls-port", "1993");
 
     private static final Map<String, String> VARIABLES =

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Runs operations of a server as one caller, with the checks of {@link Access}. */
-final class Acting {
+public final class Acting {
     private final MailboxNode node;
     private final Caller caller;
 
@@ -31,12 +31,12 @@ final class Acting {
         this.caller = caller;
     }
 
-    static Acting asOperator(CulverServer server) {
+    public static Acting asOperator(CulverServer server) {
         return new Acting(server.node().orElseThrow(), Caller.OPERATOR);
     }
 
     /** The user of an account of {@link Commands#addAccount}, logged in to the console. */
-    Acting asUser(String name) {
+    public Acting asUser(String name) {
         return by(
                 run(new LogIn(
                                 Optional.of(new LoginName(name)),
@@ -46,7 +46,7 @@ final class Acting {
     }
 
     /** A new administrator of one domain. */
-    Acting asAdministrator(String name, String domain, boolean isSupport) {
+    public Acting asAdministrator(String name, String domain, boolean isSupport) {
         return by(
                 run(AddAdministrator.of(
                                 new LoginName(name),
@@ -62,24 +62,24 @@ final class Acting {
     }
 
     /** Adds an account with the password of {@link Commands}. */
-    LoginName addAccount(String name) {
+    public LoginName addAccount(String name) {
         var login = new LoginName(name);
         var _ = node.core().accounts().accounts().add(login, Secret.of(Commands.PASSWORD));
         return login;
     }
 
-    String json(Operation<?, ?> operation) {
+    public String json(Operation<?, ?> operation) {
         Access access = node.access().access();
         access.check(operation, caller);
         return access.shown(operation, node.dispatcher().run(operation, caller), caller);
     }
 
-    <R extends Record> R run(Operation<?, R> operation) {
+    public <R extends Record> R run(Operation<?, R> operation) {
         return RecordJson.readResult(OperationType.resultOf(operation), json(operation));
     }
 
     /** Returns the text of the refusal. */
-    String refused(MailError error, Operation<?, ?> operation) {
+    public String refused(MailError error, Operation<?, ?> operation) {
         MailException refusal = assertThrows(MailException.class, () -> json(operation));
         assertEquals(error, refusal.error(), refusal.getMessage());
         return String.valueOf(refusal.getMessage());

@@ -67,19 +67,19 @@ public final class BareNode implements AutoCloseable {
         return node;
     }
 
-    Accounts accounts() {
+    public Accounts accounts() {
         return service.accounts().accounts();
     }
 
-    MailboxService core() {
+    public MailboxService core() {
         return service;
     }
 
-    <R extends Record> R run(Operation<?, R> operation, Caller caller) {
+    public <R extends Record> R run(Operation<?, R> operation, Caller caller) {
         return node.dispatcher().run(operation, caller);
     }
 
-    static Caller administratorOf(DomainName... domains) {
+    public static Caller administratorOf(DomainName... domains) {
         Set<Right> rights = Set.of(Right.TOKEN, Right.LOOKUP, Right.ACCOUNTS);
         return new Caller(
                 "test",

@@ -22,17 +22,17 @@ import java.util.Map;
 
 /** Runs a server and commands of {@code culver} in this process. */
 public final class Commands {
-    static final String PASSWORD = "correct horse";
+    public static final String PASSWORD = "correct horse";
 
     private Commands() {}
 
     /** Starts a server with all roles and the embedded store. */
-    static CulverServer serve(Path data) throws IOException {
+    public static CulverServer serve(Path data) throws IOException {
         return serve(data, Map.of());
     }
 
     /** As {@link #serve(Path)}, with further settings. */
-    static CulverServer serve(Path data, Map<String, Object> more) throws IOException {
+    public static CulverServer serve(Path data, Map<String, Object> more) throws IOException {
         Map<String, Object> settings = new HashMap<>(more);
         settings.put("culver.accounts.default-domain", "example.org");
         settings.putIfAbsent("culver.store", "embedded");
@@ -42,12 +42,12 @@ public final class Commands {
         return CulverServer.start(Settings.of(settings));
     }
 
-    static AccountId addAccount(AdministrationClient client, String login) {
+    public static AccountId addAccount(AdministrationClient client, String login) {
         return client.addAccount(new LoginName(login), Secret.of(PASSWORD));
     }
 
     /** Connects to the front end, and logs in to an account of {@link #addAccount}. */
-    static ImapClient logIn(CulverServer server, String login) {
+    public static ImapClient logIn(CulverServer server, String login) {
         var client = ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow());
         var _ = client.read();
         client.login(login, PASSWORD).orThrow();
@@ -69,7 +69,7 @@ public final class Commands {
     }
 
     /** Runs a command, checks its exit code, and returns what it printed on both outputs. */
-    static String output(int exit, String... arguments) {
+    public static String output(int exit, String... arguments) {
         var output = new ByteArrayOutputStream();
         PrintStream before = System.err;
         System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
@@ -87,7 +87,7 @@ public final class Commands {
     }
 
     /** Runs a command that must fail with one line on standard error that contains the text. */
-    static void refuses(String text, String... arguments) {
+    public static void refuses(String text, String... arguments) {
         var output = new ByteArrayOutputStream();
         PrintStream before = System.err;
         int exit;

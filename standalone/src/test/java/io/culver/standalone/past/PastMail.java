@@ -9,7 +9,6 @@ import io.culver.node.feature.past.RestoreMailboxes;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.sample.MailGenerator;
 import io.culver.sample.MailShape;
-import io.culver.standalone.EarlierCalls;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;

@@ -8,7 +8,6 @@ import io.culver.model.LoginName;
 import io.culver.node.admin.account.UndeleteAccount;
 import io.culver.node.admin.upkeep.VerifyAccounts;
 import io.culver.node.frame.grpc.OperationsClient;
-import io.culver.standalone.EarlierCalls;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;

@@ -1,0 +1,5 @@
+/** Domains and their administrators. */
+@NullMarked
+package io.culver.standalone.domain;
+
+import org.jspecify.annotations.NullMarked;
