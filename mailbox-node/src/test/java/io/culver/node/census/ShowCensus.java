@@ -1,6 +1,5 @@
 package io.culver.node.census;
 
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -10,16 +9,12 @@ import io.culver.node.frame.api.Right;
 /** The result of the latest pass. */
 @Description(
         name = "cluster census",
+        audit = "show-census",
         right = Right.SYSTEM,
         reads = true,
         text = "Shows how many accounts of this node's share are disabled.")
 public record ShowCensus() implements Operation<CensusTopic, ShowCensus.Shown> {
     public record Shown(long disabled) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-census");
-    }
 
     @Override
     public Shown run(Call<CensusTopic> on) {

@@ -26,22 +26,36 @@ class AuditSentencesTest {
     private static final Language ENGLISH = Language.ALL.getFirst();
     private static final Pattern METHOD =
             Pattern.compile("(?s)public Audit audit\\(\\) \\{.*?\n    }");
+    private static final Pattern ATTRIBUTE =
+            Pattern.compile("(?s)audit = (\"[a-z-]+\").*?implements");
+    private static final Pattern NAMED_ARGUMENT =
+            Pattern.compile("\\s(LoginName\\s+account|DomainName\\s+domain)[,)]");
     private static final Pattern NAMES_SOMETHING =
             Pattern.compile("with[A-Z]|\\.audit\\(|new Audit");
     private static final Pattern ACTION =
             Pattern.compile("\"(?!preview-|find-|list-|show-|confirm-events)([a-z-]+)\"");
 
     private static List<String> actionsIn(String source) {
-        Matcher method = METHOD.matcher(source);
         boolean changes = !source.contains("reads = true") && !source.contains("Right.LOGIN");
         boolean isSecret = source.contains("right = Right.HOLDS"); // no domain's audit has these
-        if (!changes
-                || isSecret
-                || !method.find()
-                || !NAMES_SOMETHING.matcher(method.group()).find()) {
+        if (!changes || isSecret) {
             return List.of();
         }
-        return ACTION.matcher(method.group()).results().map(it -> it.group(1)).toList();
+        return ACTION.matcher(auditWithName(source)).results().map(it -> it.group(1)).toList();
+    }
+
+    /**
+     * The code that gives the audit's action; empty unless the line names an account or the like.
+     */
+    private static String auditWithName(String source) {
+        Matcher attribute = ATTRIBUTE.matcher(source);
+        if (attribute.find()) {
+            return NAMED_ARGUMENT.matcher(attribute.group()).find() ? attribute.group(1) : "";
+        }
+        Matcher method = METHOD.matcher(source);
+        return method.find() && NAMES_SOMETHING.matcher(method.group()).find()
+                ? method.group()
+                : "";
     }
 
     @Test
@@ -52,7 +66,12 @@ class AuditSentencesTest {
                 actionsIn(Files.readString(file)).forEach(it -> keys.add("audit." + it));
             }
         }
-        assertTrue(keys.contains("audit.set-quota"));
+        assertTrue(
+                keys.containsAll(
+                        List.of(
+                                "audit.set-quota",
+                                "audit.disable-account",
+                                "audit.suspend-domain")));
         AuditValue.RECORDED.forEach(it -> keys.add("audit.value." + it));
         assertEquals(List.of(), keys.stream().filter(it -> !ENGLISH.has(it)).toList());
     }

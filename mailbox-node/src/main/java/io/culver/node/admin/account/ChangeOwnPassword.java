@@ -6,7 +6,6 @@ import io.culver.model.Secret;
 import io.culver.node.frame.access.LogIn;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -17,6 +16,7 @@ import java.util.Optional;
 /** As {@link SetPassword}, but the caller's own login to the console continues. */
 @Description(
         name = "console password",
+        audit = "set-password",
         right = Right.ACCOUNTS,
         users = true,
         isForConsole = true,
@@ -29,11 +29,6 @@ public record ChangeOwnPassword(
         @Argument(text = OwnPassword.HELP) Optional<Secret> presentPassword,
         @Argument(text = "The token of the caller's login.") Secret token)
         implements Operation<AccountTopic, LogIn.LoggedIn> {
-    @Override
-    public Audit audit() {
-        return Audit.of("set-password").withAccount(account);
-    }
-
     @Override
     public LogIn.LoggedIn run(Call<AccountTopic> on) {
         DirectoryEntry user = on.accounts().names().entry(account);

@@ -18,6 +18,7 @@ import java.util.Optional;
 /** Fails with {@code NO_SUCH_ACCOUNT}; {@code INVALID} for an alias. */
 @Description(
         name = "account delete",
+        audit = "delete-account",
         right = Right.ACCOUNTS,
         takesLong = true,
         givesNoAccess = true,
@@ -50,11 +51,6 @@ public record DeleteAccount(
     @Override
     public boolean defersDeletion() {
         return true;
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("delete-account").withAccount(account);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.culver.node.admin.account;
 import io.culver.model.LoginName;
 import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -13,6 +12,7 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "account disable",
+        audit = "disable-account",
         right = Right.ACCOUNTS,
         needs = Release.V0_2,
         givesNoAccess = true,
@@ -23,11 +23,6 @@ import io.culver.node.frame.api.Right;
 public record DisableAccount(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)
         implements Operation<AccountTopic, Operation.Done> {
-    @Override
-    public Audit audit() {
-        return Audit.of("disable-account").withAccount(account);
-    }
-
     @Override
     public Done run(Call<AccountTopic> on) {
         on.accounts().setDisabled(account, true);

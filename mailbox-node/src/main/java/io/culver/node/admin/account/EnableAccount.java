@@ -2,7 +2,6 @@ package io.culver.node.admin.account;
 
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -12,16 +11,12 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "account enable",
+        audit = "enable-account",
         right = Right.ACCOUNTS,
         text = "Accepts logins to a disabled account again.")
 public record EnableAccount(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)
         implements Operation<AccountTopic, Operation.Done> {
-    @Override
-    public Audit audit() {
-        return Audit.of("enable-account").withAccount(account);
-    }
-
     @Override
     public Done run(Call<AccountTopic> on) {
         on.accounts().setDisabled(account, false);

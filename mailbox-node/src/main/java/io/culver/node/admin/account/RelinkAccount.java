@@ -3,7 +3,6 @@ package io.culver.node.admin.account;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -15,6 +14,7 @@ import io.culver.node.frame.audit.AccessTrail;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "account relink",
+        audit = "relink-account",
         right = Right.ACCOUNTS,
         text = {
             "Gives accounts to those who have their names now, in LDAP or at the OpenID provider.",
@@ -23,11 +23,6 @@ import io.culver.node.frame.audit.AccessTrail;
 public record RelinkAccount(
         @Argument(label = "NAME", text = "Login names.", repeats = true) LoginName account)
         implements Operation<AccountTopic, Operation.Done> {
-    @Override
-    public Audit audit() {
-        return Audit.of("relink-account").withAccount(account);
-    }
-
     @Override
     public Done run(Call<AccountTopic> on) {
         AccountId id = on.accounts().find(account);

@@ -4,7 +4,6 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -14,6 +13,7 @@ import io.culver.node.frame.api.Right;
 /** Such a user reaches all domains. Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "account acts-for-others",
+        audit = "set-acts-for-others",
         right = Right.SYSTEM,
         needs = Release.V0_2,
         text = {
@@ -24,11 +24,6 @@ public record SetActsForOthers(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(label = "on|off", text = "Whether the user may.") Switch setting)
         implements Operation<AccountTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("set-acts-for-others").withAccount(account);
-    }
 
     @Override
     public Done run(Call<AccountTopic> on) {

@@ -10,7 +10,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.QuotaResource;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -30,6 +29,7 @@ import java.util.stream.Collectors;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "account show",
+        audit = "find-account",
         right = Right.LOOKUP,
         reads = true,
         forNewPassword = true,
@@ -111,11 +111,6 @@ public record ShowAccount(
         private String state() {
             return disabled ? "disabled" : "enabled";
         }
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("find-account").withAccount(account);
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.frame.access.Access;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -19,16 +18,12 @@ import java.util.stream.Collectors;
  */
 @Description(
         name = "account undelete",
+        audit = "undelete-account",
         right = Right.ACCOUNTS,
         text = "Restores a deleted account with its password and all its mail.")
 public record UndeleteAccount(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)
         implements Operation<AccountTopic, Operation.Done> {
-    @Override
-    public Audit audit() {
-        return Audit.of("undelete-account").withAccount(account);
-    }
-
     @Override
     public Done run(Call<AccountTopic> on) {
         Access access = on.topic().access();

@@ -1,6 +1,5 @@
 package io.culver.node.admin.attention;
 
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -12,16 +11,12 @@ import java.util.Optional;
 /** Leaves out accounts that no longer have the name. */
 @Description(
         name = "account alarms",
+        audit = "list-alarms",
         right = Right.SESSIONS,
         reads = true,
         limitsItself = true,
         text = "Lists the last 50 suspicious logins of the past week, in all accounts.")
 public record ListAlarms() implements Operation<AttentionTopic, AttentionTopic.Alarms> {
-    @Override
-    public Audit audit() {
-        return Audit.of("list-alarms");
-    }
-
     @Override
     public AttentionTopic.Alarms run(Call<AttentionTopic> on) {
         AttentionTopic topic = on.topic();

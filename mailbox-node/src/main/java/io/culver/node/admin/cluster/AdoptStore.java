@@ -3,7 +3,6 @@ package io.culver.node.admin.cluster;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.feature.hold.store.MatterName;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -17,6 +16,7 @@ import java.util.Optional;
 /** Changes nothing if the store is no copy. */
 @Description(
         name = "cluster adopt",
+        audit = "adopt-store",
         right = Right.SYSTEM,
         atStandby = true,
         text = {
@@ -38,11 +38,6 @@ public record AdoptStore() implements Operation<ClusterTopic, AdoptStore.Adopted
 
     /** A matter, and the number of its accounts. */
     public record KeptMatter(MatterName matter, long accounts) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("adopt-store");
-    }
 
     @Override
     public Adopted run(Call<ClusterTopic> on) {

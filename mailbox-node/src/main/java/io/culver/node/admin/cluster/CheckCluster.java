@@ -1,7 +1,6 @@
 package io.culver.node.admin.cluster;
 
 import io.culver.model.Version;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -13,6 +12,7 @@ import java.util.TreeMap;
 /** Needs no answer of the store. */
 @Description(
         name = "cluster check",
+        audit = "check-cluster",
         right = Right.SYSTEM,
         reads = true,
         text = {
@@ -20,11 +20,6 @@ import java.util.TreeMap;
             "The exit code is 0 for OK, 1 for DEGRADED, 2 for DOWN, and 3 for UNKNOWN."
         })
 public record CheckCluster() implements Operation<ClusterTopic, Health> {
-    @Override
-    public Audit audit() {
-        return Audit.of("check-cluster");
-    }
-
     @Override
     public Health run(Call<ClusterTopic> on) {
         return on.topic().health().now();

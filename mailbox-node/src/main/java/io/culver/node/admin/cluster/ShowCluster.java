@@ -4,7 +4,6 @@ import io.culver.mailbox.grpc.SearchServiceClient;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.model.MailException;
 import io.culver.model.Version;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -29,17 +28,13 @@ import java.util.function.BiConsumer;
 /** Asks each front end and search node once, and the store for one row. The node knows the rest. */
 @Description(
         name = "cluster status",
+        audit = "show-cluster",
         right = Right.SYSTEM,
         reads = true,
         text =
                 "Shows the nodes, front ends, store, bucket and running tasks, as a mailbox node sees them.")
 public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
     private static final String THIS_PROCESS = "this process";
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-cluster");
-    }
 
     @Override
     public ClusterState run(Call<ClusterTopic> on) {

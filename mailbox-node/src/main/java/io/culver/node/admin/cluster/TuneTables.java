@@ -1,7 +1,6 @@
 package io.culver.node.admin.cluster;
 
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -15,6 +14,7 @@ import java.util.Optional;
 /** Can be repeated. Changes nothing in an embedded store. */
 @Description(
         name = "cluster tune",
+        audit = "tune-tables",
         right = Right.SYSTEM,
         atStandby = true,
         takesLong = true,
@@ -39,11 +39,6 @@ public record TuneTables(
 
     /** The tables that were changed now, and those that still need it. */
     public record Tuned(List<String> changed, List<String> left) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("tune-tables");
-    }
 
     @Override
     public Tuned run(Call<ClusterTopic> on) {

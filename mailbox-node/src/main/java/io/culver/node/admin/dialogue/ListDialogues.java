@@ -1,6 +1,5 @@
 package io.culver.node.admin.dialogue;
 
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -14,6 +13,7 @@ import java.util.List;
 /** Lists what this node knows, which is what all nodes that it reaches know. */
 @Description(
         name = "dialogue list",
+        audit = "list-dialogues",
         right = Right.SYSTEM,
         reads = true,
         text = "Lists the accounts and addresses that have a protocol trace.")
@@ -23,11 +23,6 @@ public record ListDialogues() implements Operation<DialogueTopic, ListDialogues.
 
     /** An account or network. */
     public record Logged(String name, Instant end, boolean texts) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-dialogues");
-    }
 
     @Override
     public Listed run(Call<DialogueTopic> on) {

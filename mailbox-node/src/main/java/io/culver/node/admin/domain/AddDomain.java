@@ -8,7 +8,6 @@ import io.culver.model.DomainName;
 import io.culver.model.Release;
 import io.culver.node.admin.account.QuotaAmount;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -21,6 +20,7 @@ import java.util.Optional;
 /** Counts the accounts that the domain has already. */
 @Description(
         name = "domain add",
+        audit = "add-domain",
         right = Right.SYSTEM,
         needs = Release.V0_3,
         task = true,
@@ -74,11 +74,6 @@ public record AddDomain(
     @Override
     public List<String> warnings() {
         return QuotaAmount.doubts(storage, messages, mailboxes);
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("add-domain").withDomain(domain);
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.node.admin.account.QuotaAmount;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -19,6 +18,7 @@ import java.util.Optional;
 /** Only administrators of all domains change the limits. */
 @Description(
         name = "domain set",
+        audit = "change-domain",
         right = Right.ACCOUNTS,
         needs = Release.V0_3,
         text = {
@@ -47,11 +47,6 @@ public record ChangeDomain(
     @Override
     public List<String> warnings() {
         return QuotaAmount.doubts(storage, messages, mailboxes);
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("change-domain").withDomain(domain);
     }
 
     @Override

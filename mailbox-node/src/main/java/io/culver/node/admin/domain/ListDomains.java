@@ -3,7 +3,6 @@ package io.culver.node.admin.domain;
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.model.DomainName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -18,6 +17,7 @@ import java.util.stream.Gatherers;
 /** One read for each domain. */
 @Description(
         name = "domain list",
+        audit = "list-domains",
         right = Right.LOOKUP,
         reads = true,
         limitsItself = true,
@@ -31,11 +31,6 @@ public record ListDomains(
 
     /** In alphabetical order. */
     public record Page(List<Domain> domains, Optional<String> next) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-domains");
-    }
 
     @Override
     public Page run(Call<DomainTopic> on) {

@@ -8,7 +8,6 @@ import io.culver.model.MailException;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.node.frame.access.Administrator;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -20,6 +19,7 @@ import java.util.Optional;
 /** Deletes no account. */
 @Description(
         name = "domain remove",
+        audit = "remove-domain",
         right = Right.SYSTEM,
         takesLong = true,
         text = {
@@ -42,11 +42,6 @@ public record RemoveDomain(
             List<String> receivers,
             List<LoginName> administrators,
             Optional<DomainErasure.Erased> erased) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("remove-domain").withDomain(domain);
-    }
 
     @Override
     public Removed run(Call<DomainTopic> on) {

@@ -4,7 +4,6 @@ import io.culver.accounts.hosting.HostedDomains;
 import io.culver.model.DomainName;
 import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -14,17 +13,13 @@ import io.culver.node.frame.api.Right;
 /** The domain's own administrators cannot do this. */
 @Description(
         name = "domain resume",
+        audit = "resume-domain",
         right = Right.SYSTEM,
         needs = Release.V0_5,
         text = "Ends the suspension of a domain. Accounts that were disabled one by one stay so.")
 public record ResumeDomain(
         @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain)
         implements Operation<DomainTopic, Operation.Done> {
-    @Override
-    public Audit audit() {
-        return Audit.of("resume-domain").withDomain(domain);
-    }
-
     @Override
     public Done run(Call<DomainTopic> on) {
         on.topic().suspended().check();

@@ -3,7 +3,6 @@ package io.culver.node.admin.domain;
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.model.DomainName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -23,6 +22,7 @@ import java.util.Optional;
  */
 @Description(
         name = "domain brand",
+        audit = "set-brand",
         right = Right.ACCOUNTS,
         text = {
             "Sets the name, colour and logo that the console shows to the users of a domain. What is not given stays.",
@@ -58,11 +58,6 @@ public record SetBrand(
         if (!colour.orElse("").matches(COLOUR)) {
             throw new WrongUsage("colour: give one such as #1f5c73");
         }
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("set-brand").withDomain(domain);
     }
 
     @Override

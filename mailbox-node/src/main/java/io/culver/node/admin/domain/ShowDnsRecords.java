@@ -7,7 +7,6 @@ import io.culver.model.MailServers;
 import io.culver.model.PublicServer;
 import io.culver.node.frame.access.ConsoleConfig;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -20,6 +19,7 @@ import java.util.List;
 /** RFC 6186 §3, RFC 8314 §5.1 */
 @Description(
         name = "domain dns",
+        audit = "show-dns-records",
         right = Right.LOOKUP,
         reads = true,
         text =
@@ -37,11 +37,6 @@ public record ShowDnsRecords(
     public record Zone(List<DnsRecord> records, List<String> certificateNames) {}
 
     public record DnsRecord(String name, String type, String value) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-dns-records").withDomain(domain);
-    }
 
     @Override
     public Zone run(Call<DomainTopic> on) {

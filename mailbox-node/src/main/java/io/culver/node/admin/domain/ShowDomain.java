@@ -7,7 +7,6 @@ import io.culver.model.LoginName;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.node.frame.access.Administrator;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -21,6 +20,7 @@ import java.util.stream.Collectors;
 /** Reads nothing of other domains. */
 @Description(
         name = "domain show",
+        audit = "show-domain",
         right = Right.LOOKUP,
         reads = true,
         text =
@@ -38,11 +38,6 @@ public record ShowDomain(@Argument(label = "DOMAIN", text = DomainChange.DOMAIN)
             List<LoginName> administrators,
             List<String> receivers,
             Optional<Brands.Brand> brand) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-domain").withDomain(domain);
-    }
 
     @Override
     public Shown run(Call<DomainTopic> on) {

@@ -3,7 +3,6 @@ package io.culver.node.admin.domain;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Journal;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 /** A domain that was not added has no lines. */
 @Description(
         name = "domain audit",
+        audit = "show-domain-audit",
         right = Right.ACCOUNTS,
         reads = true,
         text =
@@ -36,11 +36,6 @@ public record ShowDomainAudit(
     }
 
     public record Page(List<DomainAudit.Line> lines, Optional<String> next) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-domain-audit").withDomain(domain);
-    }
 
     @Override
     public Page run(Call<DomainTopic> on) {

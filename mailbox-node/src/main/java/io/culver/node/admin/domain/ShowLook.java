@@ -2,7 +2,6 @@ package io.culver.node.admin.domain;
 
 import io.culver.model.DomainName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -13,6 +12,7 @@ import java.util.Optional;
 /** Anybody may see a brand, as the login page shows it. */
 @Description(
         name = "console look",
+        audit = "show-look",
         right = Right.LOGIN,
         reads = true,
         isForConsole = true,
@@ -30,11 +30,6 @@ public record ShowLook(
             Optional<String> passwordHelp) {
         public static final Look PLAIN =
                 new Look(Optional.empty(), Optional.empty(), false, Optional.empty());
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-look");
     }
 
     @Override

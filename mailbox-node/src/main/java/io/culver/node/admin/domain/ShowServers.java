@@ -5,7 +5,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailServers;
 import io.culver.model.PublicServer;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -16,6 +15,7 @@ import java.util.Optional;
 /** Reads nothing from the store, so its answer reveals no account and no domain. */
 @Description(
         name = "console servers",
+        audit = "show-servers",
         right = Right.LOGIN,
         reads = true,
         isForConsole = true,
@@ -29,11 +29,6 @@ public record ShowServers(
      * @param servers absent unless they are configured, and the address has a domain
      */
     public record Shown(Optional<DomainName> domain, Optional<MailServers> servers) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-servers");
-    }
 
     @Override
     public Shown run(Call<DomainTopic> on) {

@@ -4,7 +4,6 @@ import io.culver.accounts.hosting.HostedDomains;
 import io.culver.model.DomainName;
 import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -14,6 +13,7 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code NO_SUCH_ACCOUNT} if the domain was not added; {@code LIMIT}. */
 @Description(
         name = "domain suspend",
+        audit = "suspend-domain",
         right = Right.SYSTEM,
         needs = Release.V0_5,
         text = {
@@ -23,11 +23,6 @@ import io.culver.node.frame.api.Right;
 public record SuspendDomain(
         @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain)
         implements Operation<DomainTopic, Operation.Done> {
-    @Override
-    public Audit audit() {
-        return Audit.of("suspend-domain").withDomain(domain);
-    }
-
     @Override
     public Done run(Call<DomainTopic> on) {
         if (on.topic().domains().find(domain).isEmpty()) {

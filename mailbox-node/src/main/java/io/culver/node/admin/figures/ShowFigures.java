@@ -1,7 +1,6 @@
 package io.culver.node.admin.figures;
 
 import io.culver.model.LoginName;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -13,6 +12,7 @@ import java.util.Optional;
 /** Reads one row, and either up to 200 accounts or the counts of the 1,024 slices. */
 @Description(
         name = "cluster figures",
+        audit = "show-figures",
         right = Right.SYSTEM,
         reads = true,
         text = "Shows accounts, storage, connections and deliveries for each of the last 24 hours.")
@@ -25,11 +25,6 @@ public record ShowFigures() implements Operation<FiguresTopic, ShowFigures.Figur
      */
     public record Figures(
             List<Hour> hours, long connections, List<Disk> disks, List<LoginName> twins) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-figures");
-    }
 
     @Override
     public Figures run(Call<FiguresTopic> on) {

@@ -3,7 +3,6 @@ package io.culver.node.admin.listing;
 import io.culver.accounts.hosting.ledger.Ledger;
 import io.culver.model.DomainName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -16,6 +15,7 @@ import java.util.Optional;
 /** Reads one row for each domain that was added, and otherwise a bounded number of accounts. */
 @Description(
         name = "account count",
+        audit = "count-accounts",
         right = Right.LOOKUP,
         reads = true,
         limitsItself = true,
@@ -27,11 +27,6 @@ public record CountAccounts(
         implements Operation<ListingTopic, CountAccounts.Counted> {
     /** Unless it is exact, there may be more. */
     public record Counted(long accounts, boolean exact) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("count-accounts");
-    }
 
     @Override
     public Counted run(Call<ListingTopic> on) {

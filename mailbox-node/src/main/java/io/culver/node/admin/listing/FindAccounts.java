@@ -4,7 +4,6 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -25,6 +24,7 @@ import java.util.stream.Stream;
  */
 @Description(
         name = "account find",
+        audit = "find-accounts",
         right = Right.LOOKUP,
         reads = true,
         limitsItself = true,
@@ -61,11 +61,6 @@ public record FindAccounts(
 
     /** As {@link Paged} describes. */
     public record Page(List<Match> accounts, List<ListedAccount> details, Optional<String> next) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("find-accounts");
-    }
 
     @Override
     public Page run(Call<ListingTopic> on) {

@@ -2,7 +2,6 @@ package io.culver.node.admin.listing;
 
 import io.culver.model.DomainName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -17,6 +16,7 @@ import java.util.Optional;
 /** Pages of one domain are in alphabetical order; the command sorts all. */
 @Description(
         name = "account list",
+        audit = "list-accounts",
         right = Right.LOOKUP,
         reads = true,
         limitsItself = true,
@@ -73,11 +73,6 @@ public record ListAccounts(
                 false,
                 Optional.empty(),
                 Optional.empty());
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-accounts");
     }
 
     @Override

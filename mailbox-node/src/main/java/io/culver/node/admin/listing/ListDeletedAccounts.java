@@ -5,7 +5,6 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -24,6 +23,7 @@ import java.util.TreeMap;
 /** Each page scans the records of all deletions, as {@code account undelete} does. */
 @Description(
         name = "account deleted",
+        audit = "list-deleted-accounts",
         right = Right.ACCOUNTS,
         reads = true,
         limitsItself = true,
@@ -45,11 +45,6 @@ public record ListDeletedAccounts(
 
     /** As {@link Paged} describes. */
     public record Page(List<Deleted> accounts, Optional<String> next) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-deleted-accounts");
-    }
 
     @Override
     public Page run(Call<ListingTopic> on) {

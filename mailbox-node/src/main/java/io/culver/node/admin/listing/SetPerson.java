@@ -3,7 +3,6 @@ package io.culver.node.admin.listing;
 import io.culver.model.LoginName;
 import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -16,6 +15,7 @@ import java.util.Optional;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "account person",
+        audit = "set-person",
         right = Right.ACCOUNTS,
         needs = Release.V0_4,
         text = "Sets the name of the person who has an account, by which account find finds it.")
@@ -32,11 +32,6 @@ public record SetPerson(
         if (!person.matches(FORM) || !StandardCharsets.UTF_8.newEncoder().canEncode(person)) {
             throw new WrongUsage("person: give one line of up to 100 characters");
         }
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("set-person").withAccount(account);
     }
 
     @Override

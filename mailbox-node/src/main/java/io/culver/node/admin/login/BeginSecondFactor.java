@@ -6,7 +6,6 @@ import io.culver.model.Octets;
 import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -17,6 +16,7 @@ import io.culver.node.frame.api.TextForms;
 /** Stores nothing: the seed opens no account until {@link ConfirmSecondFactor} gets it. */
 @Description(
         name = "second-factor begin",
+        audit = "begin-second-factor",
         right = Right.ACCOUNTS,
         needs = Release.V0_2,
         users = true,
@@ -31,11 +31,6 @@ public record BeginSecondFactor(
 
     /** A seed, and the {@code otpauth} URI that contains it. */
     public record Begun(Seed seed, Secret uri) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("begin-second-factor").withAccount(account);
-    }
 
     @Override
     public Begun run(Call<LoginTopic> on) {

@@ -8,7 +8,6 @@ import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -19,6 +18,7 @@ import java.util.Optional;
 /** Fails as {@link SecondFactors#confirm} and {@link OwnPassword#require} do. */
 @Description(
         name = "second-factor confirm",
+        audit = "confirm-second-factor",
         right = Right.ACCOUNTS,
         needs = Release.V0_2,
         users = true,
@@ -33,11 +33,6 @@ public record ConfirmSecondFactor(
         @Argument(label = "CODE", text = "The six digits that the app shows now.") String code,
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
         implements Operation<LoginTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("confirm-second-factor").withAccount(account);
-    }
 
     @Override
     public Done run(Call<LoginTopic> on) {

@@ -4,7 +4,6 @@ import io.culver.model.LoginName;
 import io.culver.model.Network;
 import io.culver.model.login.AppPassword;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -19,6 +18,7 @@ import java.util.Optional;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "account app-password list",
+        audit = "list-app-passwords",
         right = Right.SESSIONS,
         reads = true,
         users = true,
@@ -47,11 +47,6 @@ public record ListAppPasswords(
             AppPassword.Access access,
             Optional<Instant> used,
             Optional<String> usedFrom) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-app-passwords").withAccount(account);
-    }
 
     @Override
     public Listed run(Call<LoginTopic> on) {

@@ -3,7 +3,6 @@ package io.culver.node.admin.login;
 import io.culver.model.LoginName;
 import io.culver.model.login.DelayedLogins;
 import io.culver.node.frame.access.Access;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Description;
@@ -17,6 +16,7 @@ import java.util.Optional;
 /** Administrators of some domains get only their users, and no addresses that must wait. */
 @Description(
         name = "limit list",
+        audit = "list-held-logins",
         right = Right.SESSIONS,
         reads = true,
         limitsItself = true,
@@ -44,11 +44,6 @@ public record ListHeldLogins() implements Operation<LoginTopic, ListHeldLogins.L
             List<String> from,
             int addressCount,
             Duration delay) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-held-logins");
-    }
 
     @Override
     public Listed run(Call<LoginTopic> on) {

@@ -8,7 +8,6 @@ import io.culver.model.LoginName;
 import io.culver.model.login.AppPassword;
 import io.culver.model.login.LoginAlarm;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -23,6 +22,7 @@ import java.util.stream.Collectors;
 /** {@link LoginHistoryLimits} bounds the result. */
 @Description(
         name = "account logins",
+        audit = "list-logins",
         right = Right.SESSIONS,
         reads = true,
         users = true,
@@ -47,11 +47,6 @@ public record ListLogins(
             String address,
             Optional<String> country,
             long guesses) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-logins").withAccount(account);
-    }
 
     @Override
     public History run(Call<LoginTopic> on) {

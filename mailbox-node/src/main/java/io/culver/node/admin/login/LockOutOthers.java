@@ -5,7 +5,6 @@ import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.login.SessionFilter;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -19,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 @Description(
         name = "console lock-out",
+        audit = "end-sessions",
         right = Right.SESSIONS,
         users = true,
         isForConsole = true,
@@ -31,11 +31,6 @@ public record LockOutOthers(
         implements Operation<LoginTopic, LockOutOthers.Ended> {
     /** The caller's token from now on, and the number of front ends that did not respond. */
     public record Ended(Secret token, int silentFrontEnds) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("end-sessions").withAccount(account);
-    }
 
     @Override
     public Ended run(Call<LoginTopic> on) {

@@ -6,7 +6,6 @@ import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -17,6 +16,7 @@ import java.util.Optional;
 /** Succeeds also if there is none. Fails as {@link OwnPassword#require} does. */
 @Description(
         name = "second-factor remove",
+        audit = "remove-second-factor",
         right = Right.SESSIONS,
         users = true,
         byLink = true,
@@ -25,11 +25,6 @@ public record RemoveSecondFactor(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
         implements Operation<LoginTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("remove-second-factor").withAccount(account);
-    }
 
     @Override
     public Done run(Call<LoginTopic> on) {

@@ -6,7 +6,6 @@ import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -19,6 +18,7 @@ import java.util.Optional;
 /** Fails as {@link SecondFactors#renewRecoveryCodes} and {@link OwnPassword#require} do. */
 @Description(
         name = "second-factor recovery-codes",
+        audit = "make-recovery-codes",
         right = Right.ACCOUNTS,
         needs = Release.V0_4,
         users = true,
@@ -31,11 +31,6 @@ public record RenewRecoveryCodes(
         implements Operation<LoginTopic, RenewRecoveryCodes.Made> {
     /** They are returned only here. */
     public record Made(List<Secret> codes) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("make-recovery-codes").withAccount(account);
-    }
 
     @Override
     public Made run(Call<LoginTopic> on) {

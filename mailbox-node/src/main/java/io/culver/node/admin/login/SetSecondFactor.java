@@ -10,7 +10,6 @@ import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.admin.account.Switch;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -22,6 +21,7 @@ import java.util.Optional;
 /** For administrators: it holds at once. Users take {@link BeginSecondFactor}. */
 @Description(
         name = "account second-factor",
+        audit = "set-second-factor",
         right = Right.ACCOUNTS,
         needs = Release.V0_2,
         text = {
@@ -40,11 +40,6 @@ public record SetSecondFactor(
 
     /** With codes, the URI for an authenticator app. Each call makes a new one. */
     public record Result(Optional<Secret> uri) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("set-second-factor").withAccount(account);
-    }
 
     @Override
     public Result run(Call<LoginTopic> on) {

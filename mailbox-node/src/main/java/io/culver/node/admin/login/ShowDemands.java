@@ -4,7 +4,6 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -17,6 +16,7 @@ import java.util.Optional;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "account demand show",
+        audit = "show-demands",
         right = Right.LOOKUP,
         reads = true,
         users = true,
@@ -33,11 +33,6 @@ public record ShowDemands(
      */
     public record Shown(
             Optional<Instant> password, Optional<Instant> signOn, boolean authenticatesAnew) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-demands").withAccount(account);
-    }
 
     @Override
     public Shown run(Call<LoginTopic> on) {

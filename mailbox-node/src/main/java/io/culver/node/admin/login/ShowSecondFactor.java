@@ -4,7 +4,6 @@ import io.culver.accounts.credential.SecondFactors;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -15,6 +14,7 @@ import java.util.Optional;
 /** Never returns the seed. */
 @Description(
         name = "second-factor show",
+        audit = "show-second-factor",
         right = Right.SESSIONS,
         reads = true,
         forNewPassword = true,
@@ -32,11 +32,6 @@ public record ShowSecondFactor(
      * @param recoveryCodes how many are unused; absent without one-time codes
      */
     public record Shown(boolean required, boolean codes, Optional<Integer> recoveryCodes) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-second-factor").withAccount(account);
-    }
 
     @Override
     public Shown run(Call<LoginTopic> on) {

@@ -4,7 +4,6 @@ import io.culver.mailbox.domain.Request;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -19,6 +18,7 @@ import java.util.Optional;
  */
 @Description(
         name = "mailbox create",
+        audit = "create-mailbox",
         right = Right.ACCOUNTS,
         users = true,
         text = "Creates a mailbox and its missing parents, and subscribes to it.")
@@ -26,11 +26,6 @@ public record CreateMailbox(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(label = "MAILBOX", text = "Its name, with / between levels.") MailboxName mailbox)
         implements Operation<MailboxTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("create-mailbox").withAccount(account);
-    }
 
     @Override
     public Done run(Call<MailboxTopic> on) {

@@ -6,7 +6,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -17,6 +16,7 @@ import java.util.List;
 /** Fails as {@link Request.DeleteMailbox} does, or with {@code CANNOT} if it has messages. */
 @Description(
         name = "mailbox delete",
+        audit = "delete-mailbox",
         right = Right.ACCOUNTS,
         users = true,
         text = {
@@ -29,11 +29,6 @@ public record DeleteMailbox(
         @Argument(option = "--with-messages", text = "Deletes it also if it is not empty.")
                 boolean withMessages)
         implements Operation<MailboxTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("delete-mailbox").withAccount(account);
-    }
 
     @Override
     public Done run(Call<MailboxTopic> on) {

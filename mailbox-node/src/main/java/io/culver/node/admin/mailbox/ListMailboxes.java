@@ -6,7 +6,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.SpecialUse;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -23,6 +22,7 @@ import java.util.Optional;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "mailbox list",
+        audit = "list-mailboxes",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -53,11 +53,6 @@ public record ListMailboxes(
             boolean subscribed,
             boolean shared,
             boolean ownSeen) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-mailboxes").withAccount(account);
-    }
 
     @Override
     public Listed run(Call<MailboxTopic> on) {

@@ -13,7 +13,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -32,6 +31,7 @@ import java.util.function.Predicate;
 /** Administrators of some domains do not get what other domains share with the account. */
 @Description(
         name = "mailbox shares",
+        audit = "list-shares",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -57,11 +57,6 @@ public record ListShares(
 
     /** A mailbox of another account, with the rights that all entries together give. */
     public record Received(LoginName owner, MailboxName mailbox, RightLetters rights) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-shares").withAccount(account);
-    }
 
     @Override
     public Listed run(Call<MailboxTopic> on) {

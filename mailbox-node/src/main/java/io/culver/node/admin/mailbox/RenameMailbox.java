@@ -5,7 +5,6 @@ import io.culver.model.ListedMailbox;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
  */
 @Description(
         name = "mailbox rename",
+        audit = "rename-mailbox",
         right = Right.ACCOUNTS,
         users = true,
         text = {
@@ -31,11 +31,6 @@ public record RenameMailbox(
         @Argument(label = "MAILBOX", text = "An existing mailbox.") MailboxName mailbox,
         @Argument(label = "NEW", text = "Its new name.") MailboxName newName)
         implements Operation<MailboxTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("rename-mailbox").withAccount(account);
-    }
 
     @Override
     public Done run(Call<MailboxTopic> on) {

@@ -2,7 +2,6 @@ package io.culver.node.admin.mailbox;
 
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -13,6 +12,7 @@ import java.util.Map;
 /** Can be repeated. */
 @Description(
         name = "mailbox revoke",
+        audit = "set-acl",
         right = Right.ACCOUNTS,
         users = true,
         byLink = true,
@@ -30,11 +30,6 @@ public record RevokeRight(
      * @param found false if nothing has this key
      */
     public record Revoked(boolean found) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("set-acl").withAccount(account);
-    }
 
     @Override
     public Revoked run(Call<MailboxTopic> on) {

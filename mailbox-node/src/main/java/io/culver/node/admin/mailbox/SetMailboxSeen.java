@@ -5,7 +5,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -15,6 +14,7 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code NO_SUCH_MAILBOX}. */
 @Description(
         name = "mailbox seen",
+        audit = "set-metadata",
         right = Right.ACCOUNTS,
         needs = Release.V0_2,
         users = true,
@@ -37,11 +37,6 @@ public record SetMailboxSeen(
     public enum Seen {
         COMMON,
         OWN
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("set-metadata").withAccount(account);
     }
 
     @Override

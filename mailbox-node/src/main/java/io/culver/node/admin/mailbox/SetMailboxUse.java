@@ -6,7 +6,6 @@ import io.culver.model.MailboxName;
 import io.culver.model.Release;
 import io.culver.model.SpecialUse;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -19,6 +18,7 @@ import io.culver.node.frame.api.Right;
  */
 @Description(
         name = "mailbox use",
+        audit = "set-metadata",
         right = Right.ACCOUNTS,
         needs = Release.V0_2,
         users = true,
@@ -35,11 +35,6 @@ public record SetMailboxUse(
                                 "One of all, archive, drafts, flagged, important, junk, sent or trash.")
                 SpecialUse use)
         implements Operation<MailboxTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("set-metadata").withAccount(account);
-    }
 
     @Override
     public Done run(Call<MailboxTopic> on) {

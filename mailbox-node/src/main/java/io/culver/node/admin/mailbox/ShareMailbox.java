@@ -15,7 +15,6 @@ import io.culver.model.RightsChange;
 import io.culver.model.Secret;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -29,6 +28,7 @@ import java.util.Optional;
  */
 @Description(
         name = "mailbox share",
+        audit = "set-acl",
         right = Right.ACCOUNTS,
         needs = Release.V0_2,
         users = true,
@@ -53,11 +53,6 @@ public record ShareMailbox(
                 RightLetters rights,
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
         implements Operation<MailboxTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("set-acl").withAccount(account);
-    }
 
     @Override
     public Done run(Call<MailboxTopic> on) {

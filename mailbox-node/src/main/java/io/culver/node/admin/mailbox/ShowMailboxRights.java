@@ -3,7 +3,6 @@ package io.culver.node.admin.mailbox;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -14,6 +13,7 @@ import java.util.List;
 /** Fails with {@code NO_SUCH_MAILBOX}. */
 @Description(
         name = "mailbox rights",
+        audit = "acl",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -25,11 +25,6 @@ public record ShowMailboxRights(
 
     /** The access control list. */
     public record Shown(List<Share> shares) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("acl").withAccount(account);
-    }
 
     @Override
     public Shown run(Call<MailboxTopic> on) {

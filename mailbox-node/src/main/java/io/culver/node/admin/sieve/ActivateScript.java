@@ -6,7 +6,6 @@ import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptName;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -17,6 +16,7 @@ import java.util.Optional;
 /** Fails with {@code NO_SUCH_TARGET}. */
 @Description(
         name = "sieve activate",
+        audit = "set-metadata",
         right = Right.CONTENT,
         needs = Release.V0_2,
         users = true,
@@ -27,11 +27,6 @@ public record ActivateScript(
         @Argument(label = "SCRIPT", text = "The name of the script.") ScriptName name,
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
         implements Operation<SieveTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("set-metadata").withAccount(account);
-    }
 
     @Override
     public Done run(Call<SieveTopic> on) {

@@ -8,7 +8,6 @@ import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -25,6 +24,7 @@ import java.util.Optional;
  */
 @Description(
         name = "filter add",
+        audit = "add-filter",
         right = Right.CONTENT,
         needs = Release.V0_2,
         users = true,
@@ -56,11 +56,6 @@ public record AddRule(
 
     /** The id of the new rule. */
     public record Added(String id) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("add-filter").withAccount(account);
-    }
 
     @Override
     public Added run(Call<SieveTopic> on) {

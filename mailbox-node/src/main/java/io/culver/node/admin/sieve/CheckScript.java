@@ -2,7 +2,6 @@ package io.culver.node.admin.sieve;
 
 import io.culver.model.sieve.ScriptText;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -15,17 +14,13 @@ import io.culver.node.frame.api.Right;
  */
 @Description(
         name = "sieve check",
+        audit = "check-script",
         right = Right.TOKEN,
         limitsItself = true,
         text = "Looks for the first error of a script.")
 public record CheckScript(
         @Argument(label = "FILE", text = "The script, in UTF-8.") ScriptText script)
         implements Operation<SieveTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("check-script");
-    }
 
     @Override
     public Done run(Call<SieveTopic> on) {

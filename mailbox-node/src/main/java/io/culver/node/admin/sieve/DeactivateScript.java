@@ -3,7 +3,6 @@ package io.culver.node.admin.sieve;
 import io.culver.model.LoginName;
 import io.culver.model.sieve.UserScripts;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -13,6 +12,7 @@ import io.culver.node.frame.api.Right;
 /** Succeeds also if no script is active. */
 @Description(
         name = "sieve deactivate",
+        audit = "set-metadata",
         right = Right.CONTENT,
         users = true,
         byLink = true,
@@ -20,11 +20,6 @@ import io.culver.node.frame.api.Right;
 public record DeactivateScript(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)
         implements Operation<SieveTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("set-metadata").withAccount(account);
-    }
 
     @Override
     public Done run(Call<SieveTopic> on) {

@@ -2,7 +2,6 @@ package io.culver.node.admin.sieve;
 
 import io.culver.model.sieve.GlobalScripts.Place;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -12,6 +11,7 @@ import io.culver.node.frame.api.Right;
 /** Succeeds also if there is no such script. */
 @Description(
         name = "sieve delete-global",
+        audit = "delete-global-script",
         right = Right.SYSTEM,
         text = "Deletes a script for all users.")
 public record DeleteGlobalScript(
@@ -20,11 +20,6 @@ public record DeleteGlobalScript(
                         text = "When it runs: before or after the user's own script.")
                 Place place)
         implements Operation<SieveTopic, Operation.Done> {
-    @Override
-    public Audit audit() {
-        return Audit.of("delete-global-script");
-    }
-
     @Override
     public Done run(Call<SieveTopic> on) {
         on.topic().globalScripts().put(place, "");

@@ -3,7 +3,6 @@ package io.culver.node.admin.sieve;
 import io.culver.model.LoginName;
 import io.culver.model.sieve.ScriptName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -13,6 +12,7 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code NO_SUCH_TARGET}, or {@code CANNOT} for the active script. */
 @Description(
         name = "sieve delete",
+        audit = "delete-script",
         right = Right.CONTENT,
         users = true,
         text = "Deletes a script that is not active.")
@@ -20,11 +20,6 @@ public record DeleteScript(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(label = "SCRIPT", text = "The name of the script.") ScriptName name)
         implements Operation<SieveTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("delete-script").withAccount(account);
-    }
 
     @Override
     public Done run(Call<SieveTopic> on) {

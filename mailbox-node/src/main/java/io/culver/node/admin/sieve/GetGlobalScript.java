@@ -5,7 +5,6 @@ import io.culver.model.MailException;
 import io.culver.model.sieve.GlobalScripts.Place;
 import io.culver.model.sieve.ScriptText;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -15,6 +14,7 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code NO_SUCH_TARGET}. */
 @Description(
         name = "sieve get-global",
+        audit = "get-global-script",
         right = Right.SYSTEM,
         reads = true,
         text = "Prints a script for all users that put-global has stored.")
@@ -26,11 +26,6 @@ public record GetGlobalScript(
         implements Operation<SieveTopic, GetGlobalScript.Found> {
     /** The stored script. */
     public record Found(ScriptText script) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("get-global-script");
-    }
 
     @Override
     public Found run(Call<SieveTopic> on) {

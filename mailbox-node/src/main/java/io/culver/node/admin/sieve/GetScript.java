@@ -4,7 +4,6 @@ import io.culver.model.LoginName;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.ScriptText;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -14,6 +13,7 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code NO_SUCH_TARGET}. */
 @Description(
         name = "sieve get",
+        audit = "metadata",
         right = Right.CONTENT,
         users = true,
         reads = true,
@@ -25,11 +25,6 @@ public record GetScript(
 
     /** The script as it is stored. */
     public record Found(ScriptText script) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("metadata").withAccount(account);
-    }
 
     @Override
     public Found run(Call<SieveTopic> on) {

@@ -3,7 +3,6 @@ package io.culver.node.admin.sieve;
 import io.culver.model.LoginName;
 import io.culver.model.sieve.ScriptName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "filter list",
+        audit = "list-filters",
         right = Right.CONTENT,
         users = true,
         reads = true,
@@ -52,11 +52,6 @@ public record ListRules(
 
     /** The script that holds the rules. */
     public static final ScriptName SCRIPT = SimpleFilters.RULES;
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-filters").withAccount(account);
-    }
 
     @Override
     public Listed run(Call<SieveTopic> on) {

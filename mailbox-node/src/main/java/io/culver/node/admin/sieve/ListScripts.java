@@ -4,7 +4,6 @@ import io.culver.model.LoginName;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.UserScripts;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -17,6 +16,7 @@ import java.util.Optional;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "sieve list",
+        audit = "metadata",
         right = Right.CONTENT,
         users = true,
         reads = true,
@@ -30,11 +30,6 @@ public record ListScripts(
 
     /** A script, with its size in octets. */
     public record Script(ScriptName name, boolean active, int size) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("metadata").withAccount(account);
-    }
 
     @Override
     public Listed run(Call<SieveTopic> on) {

@@ -4,7 +4,6 @@ import io.culver.model.Release;
 import io.culver.model.sieve.GlobalScripts.Place;
 import io.culver.model.sieve.ScriptText;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -14,6 +13,7 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code INVALID} or {@code TOO_BIG}. */
 @Description(
         name = "sieve put-global",
+        audit = "put-global-script",
         right = Right.SYSTEM,
         needs = Release.V0_3,
         text = {
@@ -27,11 +27,6 @@ public record PutGlobalScript(
                 Place place,
         @Argument(label = "FILE", text = "The script, in UTF-8.") ScriptText script)
         implements Operation<SieveTopic, Operation.Done> {
-    @Override
-    public Audit audit() {
-        return Audit.of("put-global-script");
-    }
-
     @Override
     public Done run(Call<SieveTopic> on) {
         on.topic().globalScripts().put(place, SieveText.valid(script));

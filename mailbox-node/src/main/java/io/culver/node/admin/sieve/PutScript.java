@@ -7,7 +7,6 @@ import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.ScriptText;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -18,6 +17,7 @@ import java.util.Optional;
 /** Fails with {@code INVALID}, {@code TOO_BIG} or {@code LIMIT}. */
 @Description(
         name = "sieve put",
+        audit = "set-metadata",
         right = Right.CONTENT,
         needs = Release.V0_2,
         users = true,
@@ -29,11 +29,6 @@ public record PutScript(
         @Argument(label = "FILE", text = "The script, in UTF-8.") ScriptText script,
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
         implements Operation<SieveTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("set-metadata").withAccount(account);
-    }
 
     @Override
     public Done run(Call<SieveTopic> on) {

@@ -4,7 +4,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -16,6 +15,7 @@ import java.util.List;
 /** Fails with {@code NO_SUCH_TARGET}, or as {@link SimpleFilters} does. */
 @Description(
         name = "filter remove",
+        audit = "remove-filter",
         right = Right.CONTENT,
         users = true,
         byLink = true,
@@ -24,11 +24,6 @@ public record RemoveRule(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(label = "ID", text = "As filter list shows it.") String id)
         implements Operation<SieveTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("remove-filter").withAccount(account);
-    }
 
     @Override
     public Done run(Call<SieveTopic> on) {

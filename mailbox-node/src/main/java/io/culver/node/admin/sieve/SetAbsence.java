@@ -6,7 +6,6 @@ import io.culver.model.LoginName;
 import io.culver.model.Release;
 import io.culver.node.admin.account.Switch;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -23,6 +22,7 @@ import java.util.stream.Stream;
 /** Fails with {@code INVALID}, or as {@link SimpleFilters} does. */
 @Description(
         name = "absence set",
+        audit = "set-absence",
         right = Right.CONTENT,
         needs = Release.V0_2,
         users = true,
@@ -49,11 +49,6 @@ public record SetAbsence(
 
     /** Later years have five digits, and so would not sort. */
     private static final Instant END_OF_TIMES = Instant.parse("9999-12-31T23:59:59Z");
-
-    @Override
-    public Audit audit() {
-        return Audit.of("set-absence").withAccount(account);
-    }
 
     @Override
     public Absence run(Call<SieveTopic> on) {

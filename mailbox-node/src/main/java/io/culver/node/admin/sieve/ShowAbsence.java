@@ -2,7 +2,6 @@ package io.culver.node.admin.sieve;
 
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -12,6 +11,7 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "absence show",
+        audit = "show-absence",
         right = Right.CONTENT,
         users = true,
         reads = true,
@@ -19,11 +19,6 @@ import io.culver.node.frame.api.Right;
 public record ShowAbsence(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)
         implements Operation<SieveTopic, Absence> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-absence").withAccount(account);
-    }
 
     @Override
     public Absence run(Call<SieveTopic> on) {

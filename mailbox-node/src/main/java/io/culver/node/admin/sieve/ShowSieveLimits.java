@@ -1,6 +1,5 @@
 package io.culver.node.admin.sieve;
 
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -11,15 +10,11 @@ import io.culver.sieve.delivery.RunLimits;
 /** By the settings of the mailbox node. */
 @Description(
         name = "sieve limits",
+        audit = "show-sieve-limits",
         right = Right.ACCOUNTS,
         reads = true,
         text = "Shows what a script may do for one message.")
 public record ShowSieveLimits() implements Operation<SieveTopic, RunLimits> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-sieve-limits");
-    }
 
     @Override
     public RunLimits run(Call<SieveTopic> on) {

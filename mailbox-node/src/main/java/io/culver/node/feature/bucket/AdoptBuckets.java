@@ -1,6 +1,5 @@
 package io.culver.node.feature.bucket;
 
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -12,6 +11,7 @@ import io.culver.node.frame.api.Right;
  */
 @Description(
         name = "objects adopt",
+        audit = "adopt-buckets",
         right = Right.SYSTEM,
         takesLong = true,
         atStandby = true,
@@ -20,11 +20,6 @@ import io.culver.node.frame.api.Right;
             "For a restored backup. Stop the other copy first: objects that only it knows will be deleted."
         })
 public record AdoptBuckets() implements Operation<BucketTopic, Operation.Done> {
-    @Override
-    public Audit audit() {
-        return Audit.of("adopt-buckets");
-    }
-
     @Override
     public Done run(Call<BucketTopic> on) {
         on.topic().commands().adopt();

@@ -1,7 +1,6 @@
 package io.culver.node.feature.bucket;
 
 import io.culver.node.feature.bucket.move.Tally;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -15,6 +14,7 @@ import java.util.function.Consumer;
 /** Fails with {@code UNAVAILABLE} and the cause if it makes no progress. */
 @Description(
         name = "objects return",
+        audit = "return-objects",
         right = Right.SYSTEM,
         task = true,
         reportsProgress = true,
@@ -32,11 +32,6 @@ public record ReturnObjects() implements Operation<BucketTopic, ReturnObjects.Re
      */
     public record Returned(
             long returned, long skipped, Optional<Instant> waitsUntil, boolean ended) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("return-objects");
-    }
 
     @Override
     public Returned run(Call<BucketTopic> on) {

@@ -5,7 +5,6 @@ import io.culver.model.LoginName;
 import io.culver.node.feature.bucket.domain.Installation;
 import io.culver.node.feature.bucket.move.LocationCounts;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 /** Estimates the sums if there are more accounts than it reads. */
 @Description(
         name = "objects status",
+        audit = "show-objects",
         right = Right.SYSTEM,
         reads = true,
         takesLong = true,
@@ -70,11 +70,6 @@ public record ShowObjects(
 
     /** The messages in one place, and their size before compression. */
     public record Mail(LocationCounts.Place place, long messages, long octets) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-objects");
-    }
 
     @Override
     public Shown run(Call<BucketTopic> on) {

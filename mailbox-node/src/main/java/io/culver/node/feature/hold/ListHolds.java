@@ -7,7 +7,6 @@ import io.culver.node.feature.hold.store.Matter;
 import io.culver.node.feature.hold.store.MatterName;
 import io.culver.node.feature.hold.store.Matters;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -25,6 +24,7 @@ import java.util.Set;
 /** Reads the row of each account of the matters in a page. */
 @Description(
         name = "hold list",
+        audit = "list-holds",
         right = Right.HOLDS,
         reads = true,
         limitsItself = true,
@@ -62,11 +62,6 @@ public record ListHolds(
 
     /** As {@link Paged} describes. */
     public record Page(List<Listed> matters, Optional<String> next) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-holds");
-    }
 
     @Override
     public Page run(Call<HoldTopic> on) {

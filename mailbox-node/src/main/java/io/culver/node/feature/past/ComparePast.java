@@ -6,7 +6,6 @@ import io.culver.model.MailboxName;
 import io.culver.node.feature.past.history.AccountPast;
 import io.culver.node.feature.past.history.EmailSet;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -20,6 +19,7 @@ import java.util.Optional;
 /** Fails with {@code CANNOT} if the past is not kept that long. */
 @Description(
         name = "account past",
+        audit = "compare-past",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -63,11 +63,6 @@ public record ComparePast(
                     now.map(mailbox -> EmailSet.of(mailbox.messages())).orElseGet(EmailSet::new);
             return former.minus(present).size();
         }
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("compare-past").withAccount(account);
     }
 
     @Override

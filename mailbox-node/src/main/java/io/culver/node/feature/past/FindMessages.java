@@ -7,7 +7,6 @@ import io.culver.model.Envelope;
 import io.culver.model.LoginName;
 import io.culver.node.feature.past.history.PastLimits;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -24,6 +23,7 @@ import java.util.function.BiPredicate;
 /** Fails with {@code PERMISSION_DENIED} unless the caller may see senders and subjects. */
 @Description(
         name = "message find",
+        audit = "find-messages",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -49,11 +49,6 @@ public record FindMessages(
             Optional<Instant> sent,
             Optional<PrivateText> from,
             Optional<PrivateText> subject) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("find-messages").withAccount(account);
-    }
 
     @Override
     public Found run(Call<PastTopic> on) {

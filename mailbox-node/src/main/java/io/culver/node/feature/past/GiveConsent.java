@@ -3,7 +3,6 @@ package io.culver.node.feature.past;
 import io.culver.model.LoginName;
 import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -14,6 +13,7 @@ import java.util.Optional;
 /** Fails with {@code PERMISSION_DENIED} for administrators. */
 @Description(
         name = "account consent give",
+        audit = "give-consent",
         right = Right.MAIL,
         needs = Release.V0_2,
         users = true,
@@ -24,11 +24,6 @@ import java.util.Optional;
 public record GiveConsent(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)
         implements Operation<PastTopic, Consent> {
-    @Override
-    public Audit audit() {
-        return Audit.of("give-consent").withAccount(account);
-    }
-
     @Override
     public Consent run(Call<PastTopic> on) {
         return new Consent(Optional.of(on.topic().consent().give(Consent.ownAccount(account, on))));

@@ -3,7 +3,6 @@ package io.culver.node.feature.past;
 import io.culver.model.LoginName;
 import io.culver.node.feature.past.history.DeviceActivity;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -16,6 +15,7 @@ import java.util.Optional;
 /** Fails with {@code CANNOT} if the past is not kept that long. */
 @Description(
         name = "account activity",
+        audit = "list-activity",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -61,11 +61,6 @@ public record ListActivity(
                     it.expunged(),
                     it.mailboxes());
         }
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-activity").withAccount(account);
     }
 
     @Override

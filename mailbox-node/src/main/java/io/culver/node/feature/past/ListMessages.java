@@ -6,7 +6,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.node.feature.past.timeline.Reading;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -22,6 +21,7 @@ import java.util.stream.Stream;
 /** Fails with {@code NO_SUCH_MAILBOX}, or with {@code CANNOT} if the past is not kept that long. */
 @Description(
         name = "message list",
+        audit = "list-messages",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -56,11 +56,6 @@ public record ListMessages(
 
     /** A page of messages: those of a mailbox newest first, those of a loss as they vanished. */
     public record Listed(List<ListedMessage> messages, Optional<String> next) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-messages").withAccount(account);
-    }
 
     @Override
     public Listed run(Call<PastTopic> on) {

@@ -6,7 +6,6 @@ import io.culver.model.MailboxName;
 import io.culver.node.feature.past.timeline.Loss;
 import io.culver.node.feature.past.timeline.TimelineLimits;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -20,6 +19,7 @@ import java.util.Optional;
 /** Fails with {@code CANNOT} if the past is not kept that long. */
 @Description(
         name = "account missing",
+        audit = "list-missing",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -65,11 +65,6 @@ public record ListMissing(
             long messages,
             long inTrash,
             ChangeAuthor by) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-missing").withAccount(account);
-    }
 
     @Override
     public Missing run(Call<PastTopic> on) {

@@ -3,7 +3,6 @@ package io.culver.node.feature.past;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -16,6 +15,7 @@ import java.util.Optional;
 /** A search fails with {@code PERMISSION_DENIED} unless the caller may see senders and subjects. */
 @Description(
         name = "message undelivered",
+        audit = "list-undelivered",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -35,11 +35,6 @@ public record ListUndelivered(
      */
     public record Page(
             List<UndeliveredMail.Attempt> messages, boolean complete, Optional<String> next) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-undelivered").withAccount(account);
-    }
 
     @Override
     public Page run(Call<PastTopic> on) {

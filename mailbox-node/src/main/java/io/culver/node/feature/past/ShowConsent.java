@@ -2,7 +2,6 @@ package io.culver.node.feature.past;
 
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -12,6 +11,7 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "account consent show",
+        audit = "show-consent",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -19,11 +19,6 @@ import io.culver.node.frame.api.Right;
 public record ShowConsent(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)
         implements Operation<PastTopic, Consent> {
-    @Override
-    public Audit audit() {
-        return Audit.of("show-consent").withAccount(account);
-    }
-
     @Override
     public Consent run(Call<PastTopic> on) {
         return new Consent(on.topic().consent().until(on.accounts().find(account)));

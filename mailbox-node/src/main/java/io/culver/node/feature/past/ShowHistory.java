@@ -5,7 +5,6 @@ import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
 import io.culver.node.feature.past.history.AccountHistory;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -19,6 +18,7 @@ import java.util.Optional;
 /** Fails with {@code CANNOT} if the past is not kept that long. */
 @Description(
         name = "account history",
+        audit = "show-history",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -49,11 +49,6 @@ public record ShowHistory(
         implements Operation<PastTopic, ShowHistory.Changes>, Paged {
     /** A page of changes. Each has its author, whether or not {@code sessions} is given. */
     public record Changes(List<HistoryChange> changes, Optional<String> next) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-history").withAccount(account);
-    }
 
     @Override
     public Changes run(Call<PastTopic> on) {

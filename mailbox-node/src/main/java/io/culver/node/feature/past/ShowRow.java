@@ -8,7 +8,6 @@ import io.culver.node.feature.past.timeline.Found;
 import io.culver.node.feature.past.timeline.Present;
 import io.culver.node.feature.past.timeline.Reading;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -21,6 +20,7 @@ import java.util.Optional;
 /** Fails as {@link Reading#row}. */
 @Description(
         name = "timeline messages",
+        audit = "list-messages",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -45,11 +45,6 @@ public record ShowRow(
     public record Page(List<TimelineRow> rows, List<Placed> messages, Optional<String> next) {}
 
     public record Placed(ListedMessage message, List<MailboxName> now) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-messages").withAccount(account);
-    }
 
     @Override
     public Page run(Call<PastTopic> on) {

@@ -9,7 +9,6 @@ import io.culver.node.feature.past.history.AccountPast;
 import io.culver.node.feature.past.history.Author;
 import io.culver.node.feature.past.history.MessageStory;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -28,6 +27,7 @@ import java.util.stream.Collectors;
 /** Fails with {@code NO_SUCH_MESSAGE} if the retained past does not know the message. */
 @Description(
         name = "message story",
+        audit = "show-story",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -106,11 +106,6 @@ public record ShowStory(
                             flagsRemoved.isEmpty() ? "" : " -" + flagsRemoved,
                             by.text());
         }
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-story").withAccount(account);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.culver.node.feature.past;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -16,6 +15,7 @@ import java.util.Optional;
 /** A shared account that cannot be read now is named, and does not fail the call. */
 @Description(
         name = "timeline show",
+        audit = "show-timeline",
         right = Right.MAIL,
         reads = true,
         users = true,
@@ -59,11 +59,6 @@ public record ShowTimeline(
             Optional<String> next) {}
 
     public record Device(String device, ChangeAuthor by) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-timeline").withAccount(account);
-    }
 
     @Override
     public Page run(Call<PastTopic> on) {

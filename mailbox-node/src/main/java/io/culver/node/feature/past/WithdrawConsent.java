@@ -2,7 +2,6 @@ package io.culver.node.feature.past;
 
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -13,6 +12,7 @@ import java.util.Optional;
 /** Fails with {@code PERMISSION_DENIED} for administrators. */
 @Description(
         name = "account consent withdraw",
+        audit = "withdraw-consent",
         right = Right.MAIL,
         users = true,
         byLink = true,
@@ -20,11 +20,6 @@ import java.util.Optional;
 public record WithdrawConsent(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)
         implements Operation<PastTopic, Consent> {
-    @Override
-    public Audit audit() {
-        return Audit.of("withdraw-consent").withAccount(account);
-    }
-
     @Override
     public Consent run(Call<PastTopic> on) {
         on.topic().consent().withdraw(Consent.ownAccount(account, on));

@@ -3,7 +3,6 @@ package io.culver.node.feature.standby;
 import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -15,6 +14,7 @@ import io.culver.node.frame.api.WrongUsage;
 /** Fails with {@code LIMIT} if the primary has another standby. */
 @Description(
         name = "site add",
+        audit = "add-site",
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
@@ -38,11 +38,6 @@ public record AddSite(@Argument(label = "NAME", text = "Any name for the standby
      * @param forRescue whether this site is a former primary, so that no standby can follow it
      */
     public record Invited(Secret invitation, boolean forRescue) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("add-site");
-    }
 
     @Override
     public AddSite.Invited run(Call<StandbyTopic> on) {

@@ -2,7 +2,6 @@ package io.culver.node.feature.standby;
 
 import io.culver.node.feature.standby.link.SiteRole;
 import io.culver.node.feature.standby.store.SiteStore;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -12,6 +11,7 @@ import io.culver.node.frame.api.Right;
 /** Succeeds if nothing is suspended. */
 @Description(
         name = "site confirm",
+        audit = "confirm-site",
         right = Right.SYSTEM,
         atStandby = true,
         text = {
@@ -19,11 +19,6 @@ import io.culver.node.frame.api.Right;
             "All administrators, webhooks, Sieve scripts for all users, and master users work again. Check them first."
         })
 public record ConfirmSite() implements Operation<StandbyTopic, Operation.Done> {
-    @Override
-    public Audit audit() {
-        return Audit.of("confirm-site");
-    }
-
     @Override
     public Operation.Done run(Call<StandbyTopic> on) {
         OtherSite.requireOperator(on.caller());

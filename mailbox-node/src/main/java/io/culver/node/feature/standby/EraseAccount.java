@@ -17,6 +17,7 @@ import java.util.Optional;
  */
 @Description(
         name = "site erase",
+        audit = "erase-account",
         right = Right.SYSTEM,
         orRights = Right.ACCOUNTS,
         needs = Release.V0_4,
@@ -39,11 +40,6 @@ public record EraseAccount(
     @Override
     public boolean deletesForGood() {
         return true;
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("erase-account").withAccount(account);
     }
 
     @Override

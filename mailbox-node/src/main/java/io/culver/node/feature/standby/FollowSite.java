@@ -3,7 +3,6 @@ package io.culver.node.feature.standby;
 import io.culver.model.Release;
 import io.culver.node.feature.standby.link.Invitation;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -14,6 +13,7 @@ import io.culver.node.frame.api.StoredFile;
 /** Only the operator may make a store call another site. */
 @Description(
         name = "site follow",
+        audit = "follow-site",
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
@@ -29,11 +29,6 @@ public record FollowSite(
         implements Operation<StandbyTopic, Operation.Done> {
     public FollowSite {
         OtherSite.requireAddress(address);
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("follow-site");
     }
 
     @Override

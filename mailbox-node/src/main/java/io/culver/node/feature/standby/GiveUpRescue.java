@@ -3,7 +3,6 @@ package io.culver.node.feature.standby;
 import io.culver.node.feature.standby.follower.FormerSites;
 import io.culver.node.feature.standby.link.FormerPrimary;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -16,6 +15,7 @@ import java.util.Optional;
 /** Fails with {@code NO_SUCH_TARGET}. */
 @Description(
         name = "site give-up",
+        audit = "give-up-rescue",
         right = Right.SYSTEM,
         atStandby = true,
         text = {
@@ -35,11 +35,6 @@ public record GiveUpRescue(
 
     /** The ids of the former primaries. */
     public record GivenUp(List<String> sites) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("give-up-rescue");
-    }
 
     @Override
     public GiveUpRescue.GivenUp run(Call<StandbyTopic> on) {

@@ -1,7 +1,6 @@
 package io.culver.node.feature.standby;
 
 import io.culver.model.Release;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -11,17 +10,13 @@ import io.culver.node.frame.api.Right;
 /** Returns once all nodes know of it. */
 @Description(
         name = "site pause",
+        audit = "pause-site",
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
         atStandby = true,
         text = "Stops this standby from fetching. Nothing of its history expires meanwhile.")
 public record PauseSite() implements Operation<StandbyTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("pause-site");
-    }
 
     @Override
     public Operation.Done run(Call<StandbyTopic> on) {

@@ -3,7 +3,6 @@ package io.culver.node.feature.standby;
 import io.culver.model.Release;
 import io.culver.node.feature.standby.follower.StandbyCommands;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -14,6 +13,7 @@ import io.culver.node.frame.api.WrongUsage;
 /** Succeeds if the site was promoted in this way before. */
 @Description(
         name = "site promote",
+        audit = "promote-site",
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
@@ -35,11 +35,6 @@ public record PromoteSite(
         if (resync && !force) {
             throw new WrongUsage("--resync needs --force");
         }
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("promote-site");
     }
 
     @Override

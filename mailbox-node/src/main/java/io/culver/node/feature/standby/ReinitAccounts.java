@@ -17,7 +17,6 @@ import io.culver.node.feature.transfer.grpc.AccountPartBatches;
 import io.culver.node.feature.transfer.move.AccountPart;
 import io.culver.node.feature.transfer.move.AccountReader;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -37,6 +36,7 @@ import java.util.function.LongConsumer;
 /** Only a standby runs it, so its caller is the operator, on this machine. */
 @Description(
         name = "site reinit",
+        audit = "reinit-accounts",
         right = Right.SYSTEM,
         needs = Release.V0_4,
         reportsProgress = true,
@@ -67,11 +67,6 @@ public record ReinitAccounts(
 
     /** The progress, and the result. */
     public record Progress(boolean done, long accounts) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("reinit-accounts");
-    }
 
     @Override
     public ReinitAccounts.Progress run(Call<StandbyTopic> on) {

@@ -2,7 +2,6 @@ package io.culver.node.feature.standby;
 
 import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -12,6 +11,7 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code NO_SUCH_TARGET}. */
 @Description(
         name = "site remove",
+        audit = "remove-site",
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
@@ -19,11 +19,6 @@ import io.culver.node.frame.api.Right;
         text = "Removes the standby: it can fetch nothing more, and keeps what it has.")
 public record RemoveSite(@Argument(label = "NAME", text = "The standby's name.") String name)
         implements Operation<StandbyTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("remove-site");
-    }
 
     @Override
     public Operation.Done run(Call<StandbyTopic> on) {

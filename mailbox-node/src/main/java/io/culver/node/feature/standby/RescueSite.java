@@ -11,7 +11,6 @@ import io.culver.node.feature.standby.rescue.RescueLimits;
 import io.culver.node.feature.standby.rescue.Rescued;
 import io.culver.node.feature.standby.rescue.SiteRescue;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -28,6 +27,7 @@ import java.util.function.Consumer;
 /** Can be repeated: each account records what it has got. */
 @Description(
         name = "site rescue",
+        audit = "rescue-site",
         right = Right.SYSTEM,
         needs = Release.V0_4,
         task = true,
@@ -95,11 +95,6 @@ public record RescueSite(
                     MailError.INVALID,
                     "arguments.commands: a task has the commands as its file: see 'culver task download'");
         }
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("rescue-site");
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.culver.node.feature.past.RestoreMailboxes;
 import io.culver.node.feature.standby.follower.StandbyNode;
 import io.culver.node.feature.standby.link.SiteRole;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -22,6 +21,7 @@ import java.util.stream.Collectors;
 /** Can be repeated, as {@link RestoreMailboxes} can. */
 @Description(
         name = "site restore",
+        audit = "restore-site",
         right = Right.SYSTEM,
         needs = Release.V0_4,
         task = true,
@@ -53,11 +53,6 @@ public record RestoreSite(
             List<String> firstFailures,
             long acting,
             List<LoginName> firstActing) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("restore-site");
-    }
 
     @Override
     public RestoreSite.Progress run(Call<StandbyTopic> on) {

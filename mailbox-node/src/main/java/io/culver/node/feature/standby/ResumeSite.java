@@ -1,7 +1,6 @@
 package io.culver.node.feature.standby;
 
 import io.culver.model.Release;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -11,17 +10,13 @@ import io.culver.node.frame.api.Right;
 /** Succeeds if the standby is not paused. */
 @Description(
         name = "site resume",
+        audit = "resume-site",
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
         atStandby = true,
         text = "Lets a paused standby fetch again.")
 public record ResumeSite() implements Operation<StandbyTopic, Operation.Done> {
-
-    @Override
-    public Audit audit() {
-        return Audit.of("resume-site");
-    }
 
     @Override
     public Operation.Done run(Call<StandbyTopic> on) {

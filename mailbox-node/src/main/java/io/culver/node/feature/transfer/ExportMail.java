@@ -7,7 +7,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.node.admin.mailbox.Share;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -41,6 +40,7 @@ import org.apache.commons.io.output.CloseShieldOutputStream;
  */
 @Description(
         name = "export",
+        audit = "export-mail",
         right = Right.CONTENT,
         task = true,
         atStandby = true,
@@ -76,11 +76,6 @@ public record ExportMail(
         public Share share() {
             return new Share(messages, total);
         }
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("export-mail").withAccount(account);
     }
 
     @Override

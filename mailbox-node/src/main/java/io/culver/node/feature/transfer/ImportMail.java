@@ -9,7 +9,6 @@ import io.culver.model.MailboxName;
 import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -32,6 +31,7 @@ import java.util.function.Consumer;
 /** Can be repeated: it skips the messages that the account has. */
 @Description(
         name = "import",
+        audit = "import-mail",
         right = Right.CONTENT,
         task = true,
         text = {
@@ -198,11 +198,6 @@ public record ImportMail(
     @Override
     public boolean deletesForGood() {
         return keepUids;
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("import-mail").withAccount(account);
     }
 
     @Override

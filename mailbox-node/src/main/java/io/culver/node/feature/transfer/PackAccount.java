@@ -3,7 +3,6 @@ package io.culver.node.feature.transfer;
 import io.culver.model.LoginName;
 import io.culver.node.admin.upkeep.ChosenAccounts;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -26,6 +25,7 @@ import java.util.function.LongConsumer;
  */
 @Description(
         name = "account pack",
+        audit = "pack-account",
         right = Right.SYSTEM,
         task = true,
         atStandby = true,
@@ -41,11 +41,6 @@ public record PackAccount(@Argument(label = "NAME", text = ChosenAccounts.NAME) 
     @Override
     public boolean carriesHolds() {
         return true;
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("pack-account").withAccount(account);
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Continuation;
 import io.culver.node.frame.api.Description;
@@ -26,6 +25,7 @@ import java.util.function.LongConsumer;
 /** Adds the account whole or not at all. Fails with {@code ALREADY_EXISTS}. */
 @Description(
         name = "account unpack",
+        audit = "unpack-account",
         right = Right.SYSTEM,
         needs = Release.V0_4,
         task = true,
@@ -54,11 +54,6 @@ public record UnpackAccount(
     @Override
     public boolean carriesHolds() {
         return true;
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("unpack-account");
     }
 
     @Override

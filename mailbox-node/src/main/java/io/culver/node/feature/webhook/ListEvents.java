@@ -10,7 +10,6 @@ import io.culver.node.feature.webhook.domain.EventKind;
 import io.culver.node.feature.webhook.feed.AccountEvent;
 import io.culver.node.feature.webhook.feed.EventPage;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -25,6 +24,7 @@ import java.util.regex.Pattern;
 /** For programs that keep their own position. It needs no receiver. */
 @Description(
         name = "event list",
+        audit = "list-events",
         right = Right.CONTENT,
         reads = true,
         takesLong = true,
@@ -58,11 +58,6 @@ public record ListEvents(
      * @param upTo all events up to this number are listed: the next {@code since}
      */
     public record Page(List<Event> events, long upTo, Optional<String> next) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-events").withAccount(account);
-    }
 
     @Override
     public Page run(Call<WebhookTopic> on) {

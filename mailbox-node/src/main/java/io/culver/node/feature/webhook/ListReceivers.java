@@ -6,7 +6,6 @@ import io.culver.node.feature.webhook.domain.EventKind;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.node.feature.webhook.feed.Receivers;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -22,6 +21,7 @@ import java.util.stream.Collectors;
 /** Without a limit it returns all, as version 0.3 does. */
 @Description(
         name = "receiver list",
+        audit = "list-receivers",
         right = Right.CONTENT,
         reads = true,
         limitsItself = true,
@@ -87,11 +87,6 @@ public record ListReceivers(
 
     /** Each page is in the order of their names. */
     public record All(List<Listed> receivers, Optional<String> next) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-receivers");
-    }
 
     @Override
     public All run(Call<WebhookTopic> on) {

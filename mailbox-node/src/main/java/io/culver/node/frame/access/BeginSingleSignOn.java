@@ -4,7 +4,6 @@ import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -15,6 +14,7 @@ import java.util.Optional;
 /** Fails with {@code UNAVAILABLE} if the provider is away. */
 @Description(
         name = "console sso-begin",
+        audit = "begin-single-sign-on",
         right = Right.LOGIN,
         reads = true,
         needs = Release.V0_4,
@@ -26,11 +26,6 @@ public record BeginSingleSignOn(
         implements Operation<AccessTopic, BeginSingleSignOn.Begun> {
     /** The browser keeps the verifier until it returns. */
     public record Begun(String address, Secret verifier) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("begin-single-sign-on");
-    }
 
     @Override
     public Begun run(Call<AccessTopic> on) {

@@ -7,7 +7,6 @@ import io.culver.model.Secret;
 import io.culver.model.login.Identity;
 import io.culver.model.login.SignOnRefusal;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -26,6 +25,7 @@ import java.util.regex.Pattern;
  */
 @Description(
         name = "console sso-end",
+        audit = "log-in-by-single-sign-on",
         right = Right.LOGIN,
         needs = Release.V0_4,
         isForConsole = true,
@@ -37,11 +37,6 @@ public record EndSingleSignOn(
         @Argument(text = "As at the beginning.") boolean anew)
         implements Operation<AccessTopic, LogIn.LoggedIn> {
     private static final Pattern MAX_AGE = Pattern.compile("max_age=([0-9]{1,9})");
-
-    @Override
-    public Audit audit() {
-        return Audit.of("log-in-by-single-sign-on");
-    }
 
     @Override
     public LogIn.LoggedIn run(Call<AccessTopic> on) {

@@ -4,7 +4,6 @@ import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.Network;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -20,6 +19,7 @@ import java.util.stream.Collectors;
 /** Never returns a token. */
 @Description(
         name = "administrator list",
+        audit = "list-administrators",
         right = Right.SYSTEM,
         reads = true,
         text = "Lists the administrators with their domains and rights.")
@@ -55,11 +55,6 @@ public record ListAdministrators(
 
     /** In the order of their names. */
     public record Page(List<Listed> administrators, Optional<String> next) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-administrators");
-    }
 
     @Override
     public Page run(Call<AccessTopic> on) {

@@ -3,7 +3,6 @@ package io.culver.node.frame.access;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -14,6 +13,7 @@ import java.util.List;
 /** Leaves out those who support other domains, too, and those whose rights have ended. */
 @Description(
         name = "support list",
+        audit = "list-support",
         right = Right.LOOKUP,
         reads = true,
         text = "Lists those who support this domain and no other.")
@@ -21,11 +21,6 @@ public record ListSupport(
         @Argument(label = "DOMAIN", text = "The domain, such as example.org.") DomainName domain)
         implements Operation<AccessTopic, ListSupport.Listed> {
     public record Listed(List<LoginName> names) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-support").withDomain(domain);
-    }
 
     @Override
     public Listed run(Call<AccessTopic> on) {

@@ -7,7 +7,6 @@ import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Description;
@@ -23,6 +22,7 @@ import java.time.temporal.ChronoUnit;
 /** Fails with {@code CANNOT} for a disabled account, and without {@code culver.console.address}. */
 @Description(
         name = "account login-link",
+        audit = "make-login-link",
         right = Right.LINKS,
         needs = Release.V0_4,
         text = {
@@ -33,11 +33,6 @@ public record MakeLoginLink(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)
         implements Operation<AccessTopic, MakeLoginLink.Made> {
     public record Made(Secret link, Instant expires) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("make-login-link").withAccount(account);
-    }
 
     @Override
     public Made run(Call<AccessTopic> on) {

@@ -2,7 +2,6 @@ package io.culver.node.frame.access;
 
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Description;
@@ -18,6 +17,7 @@ import java.util.stream.Collectors;
 /** Lets a program test its token, and the console choose its pages. */
 @Description(
         name = "caller show",
+        audit = "show-caller",
         right = Right.TOKEN,
         reads = true,
         forNewPassword = true,
@@ -48,11 +48,6 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
             boolean byLink,
             boolean owesPassword,
             boolean officer) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-caller");
-    }
 
     @Override
     public Shown run(Call<AccessTopic> on) {

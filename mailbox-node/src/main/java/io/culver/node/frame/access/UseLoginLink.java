@@ -3,7 +3,6 @@ package io.culver.node.frame.access;
 import io.culver.model.AccountId;
 import io.culver.model.Secret;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Description;
@@ -19,16 +18,12 @@ import io.culver.node.frame.audit.AccessTrail;
  */
 @Description(
         name = "console link",
+        audit = "log-in-by-link",
         right = Right.LOGIN,
         isForConsole = true,
         text = "Logs in to the console by a link.")
 public record UseLoginLink(@Argument(text = "The key in the link.") Secret key)
         implements Operation<AccessTopic, LogIn.LoggedIn> {
-    @Override
-    public Audit audit() {
-        return Audit.of("log-in-by-link");
-    }
-
     @Override
     public LogIn.LoggedIn run(Call<AccessTopic> on) {
         AccessTopic topic = on.topic();

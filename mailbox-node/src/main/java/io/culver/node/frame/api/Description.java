@@ -15,6 +15,12 @@ public @interface Description {
 
     Right right();
 
+    /**
+     * The action that the audit log records, such as {@code disable-account}. Empty if the
+     * operation overrides {@link Operation#audit}.
+     */
+    String audit() default "";
+
     /** Further rights of which each suffices. The operation then allows less. */
     Right[] orRights() default {};
 

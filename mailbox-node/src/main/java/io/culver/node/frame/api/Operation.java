@@ -1,5 +1,7 @@
 package io.culver.node.frame.api;
 
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
 import io.culver.model.Release;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,8 +18,18 @@ public interface Operation<T extends Topic, R extends Record> {
     /** The help text of the option that makes a command a task. */
     String BACKGROUND = "Starts it as a task, and prints the task's number.";
 
-    /** What the audit log records of this call. */
-    Audit audit();
+    /**
+     * What the audit log records of this call: {@link Description#audit}, with the required
+     * argument {@code account} or else {@code domain}.
+     */
+    default Audit audit() {
+        OperationType type = OperationType.of(this);
+        Audit action = Audit.of(type.description().audit());
+        return type.required(this, "account", LoginName.class)
+                .map(action::withAccount)
+                .or(() -> type.required(this, "domain", DomainName.class).map(action::withDomain))
+                .orElse(action);
+    }
 
     /** Does the work, on a mailbox node. Refuses with a {@link io.culver.model.MailException}. */
     R run(Call<T> on);

@@ -3,6 +3,7 @@ package io.culver.node.frame.api;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What the record of an operation declares. */
@@ -47,6 +48,14 @@ public record OperationType(Class<? extends Operation<?, ?>> record) {
 
     public List<Field> arguments() {
         return Field.allOf(record);
+    }
+
+    /** The value of an operation's argument, if it has a required one of this name and type. */
+    <V> Optional<V> required(Operation<?, ?> operation, String name, Class<V> type) {
+        return arguments().stream()
+                .filter(it -> it.isRequired() && it.name().equals(name) && it.type() == type)
+                .findAny()
+                .map(it -> type.cast(it.values(operation).getFirst()));
     }
 
     /**

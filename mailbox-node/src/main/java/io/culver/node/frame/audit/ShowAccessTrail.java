@@ -4,7 +4,6 @@ import io.culver.model.AclIdentifier;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -17,6 +16,7 @@ import java.util.Optional;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "account access-history",
+        audit = "show-access-history",
         right = Right.SESSIONS,
         reads = true,
         users = true,
@@ -34,11 +34,6 @@ public record ShowAccessTrail(
     @Override
     public boolean alwaysHadPages() {
         return false;
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("show-access-history").withAccount(account);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.culver.node.frame.file;
 
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -13,6 +12,7 @@ import io.culver.node.frame.api.StoredFiles;
 /** Succeeds if there is no such file. */
 @Description(
         name = "file delete",
+        audit = "delete-file",
         right = Right.TOKEN,
         limitsItself = true,
         atStandby = true,
@@ -21,11 +21,6 @@ public record DeleteFile(@Argument(label = "KEY", text = "The file's key.") Stri
         implements Operation<FileTopic, Operation.Done> {
     public DeleteFile {
         var _ = new StoredFile(file);
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("delete-file");
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.culver.node.frame.file;
 
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -10,6 +9,7 @@ import io.culver.node.frame.api.Right;
 /** For files whose keys the caller does not know, such as those that were the body of a preview. */
 @Description(
         name = "file clear",
+        audit = "delete-files",
         right = Right.TOKEN,
         limitsItself = true,
         atStandby = true,
@@ -17,11 +17,6 @@ import io.culver.node.frame.api.Right;
 public record DeleteOwnFiles() implements Operation<FileTopic, DeleteOwnFiles.Deleted> {
     /** The number of deleted files. */
     public record Deleted(int files) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("delete-files");
-    }
 
     @Override
     public Deleted run(Call<FileTopic> on) {

@@ -1,7 +1,6 @@
 package io.culver.node.frame.task;
 
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -13,6 +12,7 @@ import java.util.Optional;
 /** Fails with {@code NO_SUCH_TARGET} if the caller has no such task. */
 @Description(
         name = "task wait",
+        audit = "await-task",
         right = Right.TOKEN,
         reads = true,
         users = true,
@@ -36,11 +36,6 @@ public record AwaitTask(
         if (seconds.filter(it -> it < 0 || it > TaskLimits.WAIT_SECONDS).isPresent()) {
             throw new IllegalArgumentException("seconds: give 0 to " + TaskLimits.WAIT_SECONDS);
         }
-    }
-
-    @Override
-    public Audit audit() {
-        return Audit.of("await-task");
     }
 
     @Override

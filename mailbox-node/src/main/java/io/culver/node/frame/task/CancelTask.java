@@ -1,7 +1,6 @@
 package io.culver.node.frame.task;
 
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -14,6 +13,7 @@ import io.culver.node.frame.api.Right;
  */
 @Description(
         name = "task cancel",
+        audit = "cancel-task",
         right = Right.TOKEN,
         users = true,
         limitsItself = true,
@@ -22,11 +22,6 @@ import io.culver.node.frame.api.Right;
         text = {"Cancels a task. One that runs ends within seconds.", "What it has done stays."})
 public record CancelTask(@Argument(label = "NUMBER", text = VisibleTasks.NUMBER) long task)
         implements Operation<TaskTopic, Task> {
-    @Override
-    public Audit audit() {
-        return Audit.of("cancel-task");
-    }
-
     @Override
     public Task run(Call<TaskTopic> on) {
         var visible = new VisibleTasks(on);

@@ -1,7 +1,6 @@
 package io.culver.node.frame.task;
 
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -17,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** A page reads at most a thousand tasks, however few of them the caller sees. */
 @Description(
         name = "task list",
+        audit = "list-tasks",
         right = Right.TOKEN,
         reads = true,
         users = true,
@@ -43,11 +43,6 @@ public record ListTasks(
 
     /** Tasks without their arguments and results. */
     public record Page(List<Task> tasks, Optional<String> next) {}
-
-    @Override
-    public Audit audit() {
-        return Audit.of("list-tasks");
-    }
 
     @Override
     public Page run(Call<TaskTopic> on) {

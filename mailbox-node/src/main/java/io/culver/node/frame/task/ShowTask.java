@@ -1,7 +1,6 @@
 package io.culver.node.frame.task;
 
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -11,6 +10,7 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code NO_SUCH_TARGET} if the caller has no such task. */
 @Description(
         name = "task show",
+        audit = "show-task",
         right = Right.TOKEN,
         reads = true,
         users = true,
@@ -19,11 +19,6 @@ import io.culver.node.frame.api.Right;
         text = "Shows the state of a task, and its progress or result.")
 public record ShowTask(@Argument(label = "NUMBER", text = VisibleTasks.NUMBER) long task)
         implements Operation<TaskTopic, Task> {
-    @Override
-    public Audit audit() {
-        return Audit.of("show-task");
-    }
-
     @Override
     public Task run(Call<TaskTopic> on) {
         var visible = new VisibleTasks(on);

@@ -3,12 +3,19 @@ package io.culver.node.frame.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
 import io.culver.node.Operations;
+import io.culver.node.admin.account.DisableAccount;
+import io.culver.node.admin.domain.ResumeDomain;
+import io.culver.node.feature.standby.PauseSite;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** What the compiler cannot check of the listed operations. */
@@ -22,6 +29,31 @@ class OperationTypeTest {
     void hasANameOfItsOwn(OperationType type) {
         assertTrue(type.name().matches("[a-z-]+( [a-z-]+)*"), type.name());
         assertEquals(Optional.of(type), Operations.named(type.name()));
+    }
+
+    @ParameterizedTest
+    @FieldSource(ALL)
+    void namesItsAuditActionInOnePlace(OperationType type) throws NoSuchMethodException {
+        boolean isOverridden =
+                type.record().getMethod("audit").getDeclaringClass() != Operation.class;
+        assertEquals(isOverridden, type.description().audit().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvFileSource(resources = "/audit-actions.csv")
+    void keepsItsAuditAction(String operation, String action) {
+        assertEquals(action, Operations.named(operation).orElseThrow().description().audit());
+    }
+
+    @Test
+    void theAuditNamesTheAccountOrElseTheDomain() {
+        assertEquals(
+                new Audit("disable-account", "ada", "", ""),
+                new DisableAccount(new LoginName("ada")).audit());
+        assertEquals(
+                new Audit("resume-domain", "@example.org", "", ""),
+                new ResumeDomain(new DomainName("example.org")).audit());
+        assertEquals(Audit.of("pause-site"), new PauseSite().audit());
     }
 
     @ParameterizedTest
