@@ -34,7 +34,7 @@ enum HoldMutant {
             Story.MOVE,
             Officers.LOST,
             answering(
-                    "node.transfer.move.AccountReader",
+                    "node.feature.transfer.move.AccountReader",
                     "readToTheEnd",
                     "read",
                     Optional.class,
@@ -51,15 +51,15 @@ enum HoldMutant {
             Story.FOLLOW,
             Officers.LOST,
             unguarded(),
-            omitting("node.hold.Placing", "place", "requirePlaceable")),
+            omitting("node.feature.hold.Placing", "place", "requirePlaceable")),
     KEEPS_THE_OLD_KEY(
             Story.BUCKET,
             Officers.LOST,
-            omitting("node.objects.move.MoveRounds", "move", "visitDeletedIfDue")),
+            omitting("node.feature.bucket.move.MoveRounds", "move", "visitDeletedIfDue")),
     COLLECTS_OBJECTS(
             Story.BUCKET,
             Officers.LOST,
-            omitting("node.objects.move.Collector$Listing", "named", "forEachLabel")),
+            omitting("node.feature.bucket.move.Collector$Listing", "named", "forEachLabel")),
     SHOWS_THE_KEPT_PAST(
             Story.EXPUNGE,
             "a hold shows",
@@ -75,27 +75,31 @@ enum HoldMutant {
     ENDS_A_HOLD_AT_ONCE(
             Story.EXPUNGE,
             Officers.LOST,
-            new Mutation("node.hold.store.Countdown", "isOver", "daysLeft", CodeBuilder::lconst_0)),
+            new Mutation(
+                    "node.feature.hold.store.Countdown",
+                    "isOver",
+                    "daysLeft",
+                    CodeBuilder::lconst_0)),
     NEVER_ENDS_A_HOLD(
             Story.DELETE,
             "the stores differ",
-            omitting("node.hold.HoldTopic", "countReleases", "count")),
+            omitting("node.feature.hold.HoldTopic", "countReleases", "count")),
     SEARCHES_NO_TEXT(
             Story.SEARCH,
             "a search differs",
-            answering("node.hold.evidence.Match", "of", "matchesText", false)),
+            answering("node.feature.hold.evidence.Match", "of", "matchesText", false)),
     ACCEPTS_OWN_APPROVALS(
             Story.SEARCH,
             "two eyes suffice",
-            answering("node.hold.Approvals", "approve", "disjoint", true)),
+            answering("node.feature.hold.Approvals", "approve", "disjoint", true)),
     ACCEPTS_OTHER_REQUESTS(
             Story.SEARCH,
             "two eyes suffice",
-            answering("node.hold.Approvals", "approved", "isSameAs", true)),
+            answering("node.feature.hold.Approvals", "approved", "isSameAs", true)),
     ACCEPTS_OLD_APPROVALS(
             Story.EXPUNGE,
             "two eyes suffice",
-            answering("node.hold.Approvals", "isValid", "isBefore", true));
+            answering("node.feature.hold.Approvals", "isValid", "isBefore", true));
 
     /** Short lists of steps, which Culver itself passes. */
     enum Story {
