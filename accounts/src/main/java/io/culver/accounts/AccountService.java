@@ -112,9 +112,7 @@ public final class AccountService implements AutoCloseable {
                         config.passwordsRemembered(),
                         node.meters());
         accounts = new Accounts(store, mail, passwords, clock, random);
-        var grantRecords =
-                new SealedGrantKeys(
-                        store.grants(), config.credentialKeys(), accounts::requireUpgraded);
+        var grantRecords = new SealedGrantKeys(store.grants(), config.credentialKeys());
         grants = new Grants(grantRecords, clock, random);
         revoked = new RevokedLogins(grants, node.sessions());
         credentials = new CredentialRepository(store.credentials());

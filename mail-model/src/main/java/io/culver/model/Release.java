@@ -15,6 +15,9 @@ public enum Release {
     V0_6(0, 6),
     V0_7(0, 7);
 
+    /** The oldest release whose mailbox nodes work beside this one. Raise it with each release. */
+    public static final Release OLDEST_NEIGHBOUR = V0_5;
+
     private final int major;
     private final int minor;
 

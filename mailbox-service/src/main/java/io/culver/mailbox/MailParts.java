@@ -72,7 +72,7 @@ public record MailParts(
             MailboxServiceConfig config) {
         ExecutorService threads = node.threads().calls();
         var notices = new NewMailNotices(textSearch::advance, node.threads().notices());
-        var lives = new AccountLives(owners, store.uidls(), node.peers(), node.random());
+        var lives = new AccountLives(owners, store.uidls(), node.random());
         var identifiers = new AclIdentifiers(accounts.store(), threads);
         new MovedAway(accounts.store().registry(), store.accountLog(), lives)
                 .watch(accounts.accounts().deletion());

@@ -199,7 +199,7 @@ public final class MailboxService implements AutoCloseable {
         return new AccountOwners(
                 environment
                         .withQuotas(it -> config.standardQuota().with(quotas.of(it)))
-                        .droppingKeywordsIf(() -> node.peers().before(Release.V0_6).isEmpty())
+                        .droppingKeywordsIf(() -> node.peers().allRun(Release.V0_6))
                         .with(hooks.asReceiver()),
                 config.accountHeap());
     }
@@ -222,7 +222,6 @@ public final class MailboxService implements AutoCloseable {
                                 node.clock(),
                                 node.random(),
                                 node.meters()));
-        service.accounts().guardNewForms(node.peers()::require);
         service.accounts().intents().storedIn(store.layout().get().kind());
         return service;
     }
@@ -326,7 +325,7 @@ public final class MailboxService implements AutoCloseable {
     }
 
     public StoredSecrets secrets() {
-        return new StoredSecrets(config.accounts().credentialKeys(), node.peers());
+        return new StoredSecrets(config.accounts().credentialKeys());
     }
 
     /** The gRPC services for front ends and the search service. */

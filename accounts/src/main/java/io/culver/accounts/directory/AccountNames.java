@@ -11,7 +11,6 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -31,19 +30,11 @@ public final class AccountNames {
     private final AccountDirectory directory;
     private final Registry registry;
 
-    private final BiConsumer<Release, String> requireUpgraded;
-
     private volatile Consumer<LoginName> requireFree = _ -> {};
     private final List<BiConsumer<DirectoryEntry, DirectoryEntry>> lossListeners =
             new CopyOnWriteArrayList<>();
 
-    /** For those who add no alias. */
     AccountNames(AccountStore store) {
-        this(store, (_, _) -> {});
-    }
-
-    AccountNames(AccountStore store, BiConsumer<Release, String> requireUpgraded) {
-        this.requireUpgraded = requireUpgraded;
         this.directory = store.directory();
         this.registry = store.registry();
     }
@@ -166,10 +157,6 @@ public final class AccountNames {
     void checkNewAlias(LoginName alias) {
         NewNames.checkAlias(alias);
         requireFree.accept(alias);
-        if (NewNames.isCatchAll(alias)) {
-            requireUpgraded.accept(Release.V0_4, "A catch-all");
-        }
-        requireUpgraded.accept(Release.V0_2, "An alias");
     }
 
     /** Removes an alias. Fails with {@code INVALID} if the account does not have it. */

@@ -21,7 +21,6 @@ import io.culver.model.NewAccount;
 import io.culver.model.NewAccount.Credential;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import java.time.Clock;
 import java.time.Instant;
@@ -54,8 +53,6 @@ public final class Accounts {
     private final List<BiConsumer<DirectoryEntry, Secret>> passwordListeners =
             new CopyOnWriteArrayList<>();
 
-    private volatile BiConsumer<Release, String> requireUpgraded = (_, _) -> {};
-
     public Accounts(
             AccountStore store,
             MailLifecycle mail,
@@ -64,8 +61,7 @@ public final class Accounts {
             RandomGenerator random) {
         this.store = store;
         this.directory = store.directory();
-        this.names =
-                new AccountNames(store, (release, use) -> requireUpgraded.accept(release, use));
+        this.names = new AccountNames(store);
         this.groups = new Groups(store);
         this.intents = new Intents(store.registry(), clock, random);
         this.deletion = new AccountDeletion(store, mail, this::announce, intents, clock);
@@ -104,22 +100,6 @@ public final class Accounts {
     /** Notifies a listener of changes that this node makes from now on. */
     public void onAccessChange(AccessChange.Listener listener) {
         listeners.add(listener);
-    }
-
-    /** Sets what refuses a use, which it gets in words, while a node before a release runs. */
-    public void guardNewForms(BiConsumer<Release, String> guard) {
-        requireUpgraded = guard;
-    }
-
-    /** Fails as the {@linkplain #guardNewForms guard} does, while a node before 0.4 may run. */
-    public void requireUpgraded(String use) {
-        requireUpgraded.accept(Release.V0_4, use);
-    }
-
-    private PasswordHash hash(Credential credential, Urgency urgency) {
-        PasswordHash hash = passwords.hash(credential, urgency);
-        requireUpgraded.accept(HashSchemes.firstReadBy(hash), "A hash of this kind");
-        return hash;
     }
 
     /** Passes on new passwords that this node sets from now on, each with its account. */
@@ -236,7 +216,7 @@ public final class Accounts {
 
     private DirectoryEntry newEntry(NewAccount account, Credential credential, Urgency urgency) {
         checkNames(account);
-        PasswordHash hash = hash(credential, urgency);
+        PasswordHash hash = passwords.hash(credential, urgency);
         Set<LoginName> aliases = new HashSet<>(account.aliases());
         aliases.remove(account.login());
         return new DirectoryEntry(account.login(), new AccountId(newId()), hash, aliases, false);
@@ -285,7 +265,7 @@ public final class Accounts {
                     "The account has moved to another installation: change its password there");
         }
         Credential credential = HashSchemes.unwrap(given);
-        PasswordHash hash = hash(credential, Urgency.SINGLE);
+        PasswordHash hash = passwords.hash(credential, Urgency.SINGLE);
         announce(names.change(login, entry -> entry.with(hash)), AccessChange.PASSWORD);
         directory.find(login).ifPresent(entry -> announce(entry, credential));
     }

@@ -4,7 +4,6 @@ import io.culver.accounts.store.PasswordHash;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NewAccount.Credential;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -39,15 +38,6 @@ public final class HashSchemes {
 
     /** Schemes under which Dovecot stores passwords as they are. */
     private static final Set<String> UNHASHED = Set.of("PLAIN", "CLEAR", "CLEARTEXT");
-
-    /**
-     * The stored forms that 0.2 reads. It takes plain digests for Base64 unless they name their
-     * encoding.
-     */
-    private static final Pattern OF_SECOND_RELEASE =
-            Pattern.compile(
-                    "(?i)(\\$\\{(ARGON2\\w*|[\\w-]*CRYPT)\\})?\\$(argon2id?|2[aby]|[156])\\$.*"
-                            + "|\\$\\{(PBKDF2|SSHA|SHA(?!\\d*\\}\\p{XDigit}+$)).*");
 
     private HashSchemes() {}
 
@@ -185,16 +175,5 @@ public final class HashSchemes {
      */
     public static boolean looksLikeHash(String text) {
         return HASH_LIKE.matcher(text).matches();
-    }
-
-    /** Nodes of an earlier release take this hash for damaged, and refuse its user. */
-    public static Release firstReadBy(PasswordHash hash) {
-        if (hash.equals(PasswordHash.NONE) || hash.phc().startsWith("$argon2id$")) {
-            return Release.V0_1;
-        }
-        if (hash.phc().contains(CryptHash.BCRYPT_SHA256)) {
-            return Release.V0_4;
-        }
-        return OF_SECOND_RELEASE.matcher(hash.phc()).matches() ? Release.V0_2 : Release.V0_3;
     }
 }

@@ -4,7 +4,6 @@ import io.culver.accounts.store.GrantKey;
 import io.culver.accounts.store.GrantRecords;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.model.AccountId;
-import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.storage.codec.SealingKeys;
 import java.nio.charset.StandardCharsets;
@@ -14,18 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records in another store, whose private keys are encrypted with the operator's keys. A private
  * key that none of the operator's keys opens is returned empty.
  */
 public final class SealedGrantKeys implements GrantRecords {
-    private static final Logger log = LoggerFactory.getLogger(SealedGrantKeys.class);
-
     /**
      * A sealed key is stored as older by this time. After a downgrade, a node before 0.4 deletes it
      * as expired. If that node tried to read it, all its logins would fail.
@@ -34,35 +28,15 @@ public final class SealedGrantKeys implements GrantRecords {
 
     private final GrantRecords records;
     private final SealingKeys keys;
-    private final Consumer<String> requireUpgraded;
 
-    /**
-     * Wraps a store.
-     *
-     * @param requireUpgraded throws {@link MailException} while a node before 0.4 may run
-     */
-    public SealedGrantKeys(
-            GrantRecords records, SealingKeys keys, Consumer<String> requireUpgraded) {
+    public SealedGrantKeys(GrantRecords records, SealingKeys keys) {
         this.records = records;
         this.keys = keys;
-        this.requireUpgraded = requireUpgraded;
     }
 
     @Override
     public void addKey(GrantKey key) {
-        records.addKey(!keys.isEmpty() && areAllUpgraded() ? seal(key) : key);
-    }
-
-    private boolean areAllUpgraded() {
-        try {
-            requireUpgraded.accept("Sealing the key");
-            return true;
-        } catch (MailException refusal) {
-            log.atInfo()
-                    .addKeyValue("cause", refusal.getMessage())
-                    .log("Today's key for grants is stored unencrypted");
-            return false;
-        }
+        records.addKey(keys.isEmpty() ? key : seal(key));
     }
 
     private GrantKey seal(GrantKey key) {

@@ -12,7 +12,6 @@ import io.culver.accounts.store.SessionEnd;
 import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.login.Identity;
@@ -26,8 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,8 +122,8 @@ class GrantsTest {
 
     @Test
     void nodesReadEachOthersSealedKeysUntilTheyAreOld() {
-        Grants first = sealing(2, "A", _ -> {});
-        Grants second = sealing(3, "A", _ -> {});
+        Grants first = sealing(2, "A");
+        Grants second = sealing(3, "A");
         assertEquals(USER, second.check(issue(first), FRONT_END).identity());
         assertEquals(USER, first.check(issue(second), FRONT_END).identity());
         assertEquals(List.of(true, true), areSealed());
@@ -149,20 +146,6 @@ class GrantsTest {
     }
 
     @Test
-    void sealsNoKeyWhileAnEarlierNodeRuns() {
-        Grants waiting =
-                sealing(
-                        2,
-                        "A",
-                        use -> {
-                            throw new MailException(MailError.CANNOT, use + " must wait");
-                        });
-
-        assertEquals(USER, grants.check(issue(waiting), FRONT_END).identity());
-        assertEquals(List.of(false), areSealed());
-    }
-
-    @Test
     void readsAPlainKeyThatBeginsAsSealedValuesDo() {
         byte[] seed = new byte[32];
         seed[0] = (byte) 0xE0;
@@ -176,9 +159,7 @@ class GrantsTest {
 
         var sealed =
                 new SealedGrantKeys(
-                        records,
-                        SealingKeys.parse(List.of("A".repeat(43)), new Random(2)),
-                        _ -> {});
+                        records, SealingKeys.parse(List.of("A".repeat(43)), new Random(2)));
         assertEquals(records.keys(), sealed.findKey(new UUID(5, 6)).stream().toList());
         assertEquals(List.of(false), areSealed());
     }
@@ -186,8 +167,8 @@ class GrantsTest {
     @ParameterizedTest
     @ValueSource(strings = {"Q", ""})
     void aKeyThatCannotBeOpenedStopsNoLogin(String otherKey) {
-        Grants first = sealing(2, "A", _ -> {});
-        Grants second = sealing(3, otherKey, _ -> {});
+        Grants first = sealing(2, "A");
+        Grants second = sealing(3, otherKey);
 
         assertEquals(USER, second.check(issue(first), FRONT_END).identity());
         assertEquals(
@@ -196,33 +177,22 @@ class GrantsTest {
         assertEquals(USER, first.check(issue(second), FRONT_END).identity());
     }
 
+    /** As after a rollback to 0.3, which would fail to read them. */
     @Test
     void aNodeThatKnowsNoSealedKeysReplacesThem() {
-        var isAlone = new AtomicBoolean(true);
-        Grants upgraded =
-                sealing(
-                        2,
-                        "A",
-                        use -> {
-                            if (!isAlone.get()) {
-                                throw new MailException(MailError.CANNOT, use + " must wait");
-                            }
-                        });
-        var _ = issue(upgraded);
-        isAlone.set(false);
-        grants.deleteOldRecords();
-        upgraded.checkKey();
+        var _ = issue(sealing(2, "A"));
 
-        assertEquals(USER, upgraded.check(issue(grants), FRONT_END).identity());
-        assertEquals(USER, grants.check(issue(upgraded), FRONT_END).identity());
-        assertEquals(List.of(false, false), areSealed());
+        grants.deleteOldRecords();
+
+        assertEquals(USER, grants.check(issue(grants), FRONT_END).identity());
+        assertEquals(List.of(false), areSealed());
     }
 
     /** A node whose operator's key repeats one digit of base64. */
-    private Grants sealing(long seed, String digit, Consumer<String> guard) {
+    private Grants sealing(long seed, String digit) {
         var random = new Random(seed);
         SealingKeys keys = SealingKeys.parse(List.of(digit.repeat(43)), random);
-        return new Grants(new SealedGrantKeys(records, keys, guard), clock, random);
+        return new Grants(new SealedGrantKeys(records, keys), clock, random);
     }
 
     private List<Boolean> areSealed() {

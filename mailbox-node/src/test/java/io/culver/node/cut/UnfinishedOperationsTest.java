@@ -16,7 +16,7 @@ import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
+import io.culver.model.Version;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +82,9 @@ class UnfinishedOperationsTest extends WorldFixture {
         world.run(MailScenes.PACK, "account delete {account:$ada}");
         var _ = dieAt("AccountLog.append", "account unpack {file:$file}");
         world.peers =
-                List.of(new Peers.Node("old", Optional.of(Release.V0_5), Optional.empty(), false));
+                List.of(
+                        new Peers.Node(
+                                "old", Optional.of(new Version("0.5.0", "387512e2")), false));
         world.clock.advance(Duration.ofHours(1));
         DirectorySlice.ALL.forEach(world.accounts().intents()::finishAbandoned);
         String refusal =

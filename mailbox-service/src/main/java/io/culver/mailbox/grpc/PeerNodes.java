@@ -95,6 +95,11 @@ public final class PeerNodes implements Peers {
     }
 
     @Override
+    public Optional<String> tooOld() {
+        return nodes.ring().tooOld();
+    }
+
+    @Override
     public boolean areAllReady() {
         Set<String> ready = nodes.ring().ready();
         return !ready.isEmpty() && ready.containsAll(nodes.ring().all());

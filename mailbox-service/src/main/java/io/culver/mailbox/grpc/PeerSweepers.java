@@ -4,16 +4,12 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.SweepShare;
 import io.culver.model.AccountId;
-import io.culver.model.Release;
 import io.culver.proto.VersionCodec;
-import io.culver.proto.mailbox.v1.AdmissionGrpc;
-import io.culver.proto.mailbox.v1.ListHeldRequest;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.mailbox.v1.TakesSlicesRequest;
 import io.culver.proto.mailbox.v1.TakesSlicesResponse;
 import io.culver.proto.routing.Ring;
 import io.grpc.Channel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Map;
@@ -24,17 +20,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Divides the directory's slices between the nodes that take some, by rendezvous hashing. Nodes of
- * earlier versions take none: they sweep the accounts that are routed to them.
+ * Divides the directory's slices between the nodes that take some, by rendezvous hashing. A node
+ * whose rounds are turned off takes none.
  */
 final class PeerSweepers {
     private final Function<String, Channel> channels;
     private final Function<AccountId, Optional<String>> routes;
 
-    private record Answer(TakesSlicesResponse report, Release release) {}
-
     /** What each node has answered. */
-    private volatile Map<String, Answer> answers = new ConcurrentHashMap<>();
+    private volatile Map<String, TakesSlicesResponse> answers = new ConcurrentHashMap<>();
 
     /**
      * @param channels to the node with a name
@@ -72,7 +66,7 @@ final class PeerSweepers {
      * a node with a bad network would take all.
      */
     private boolean takesSlices(String node) {
-        return answer(node).map(it -> it.report().getTakesSlices()).orElse(true);
+        return answer(node).map(TakesSlicesResponse::getTakesSlices).orElse(true);
     }
 
     /** What the ready nodes but this one report of themselves. */
@@ -81,57 +75,29 @@ final class PeerSweepers {
     }
 
     private Peers.Node describe(String node) {
-        Optional<Answer> answer = answer(node);
+        Optional<TakesSlicesResponse> answer = answer(node);
         return new Peers.Node(
                 node,
-                answer.map(Answer::release),
-                answer.flatMap(it -> VersionCodec.decode(it.report().getVersion())),
-                answer.filter(it -> it.report().getReadsBucket()).isPresent());
+                answer.flatMap(it -> VersionCodec.decode(it.getVersion())),
+                answer.filter(TakesSlicesResponse::getReadsBucket).isPresent());
     }
 
-    private Optional<Answer> answer(String node) {
-        Map<String, Answer> known = answers;
+    private Optional<TakesSlicesResponse> answer(String node) {
+        Map<String, TakesSlicesResponse> known = answers;
         if (!known.containsKey(node)) {
             ask(node).ifPresent(it -> known.put(node, it));
         }
         return Optional.ofNullable(known.get(node));
     }
 
-    /** Releases before 0.4 report no version. They are recognized by the methods that they lack. */
-    private Optional<Answer> ask(String node) {
-        Channel channel = channels.apply(node);
+    private Optional<TakesSlicesResponse> ask(String node) {
         try {
-            TakesSlicesResponse report =
-                    SweepingGrpc.newBlockingStub(channel)
-                            .withDeadlineAfter(MailboxLimits.ANNOUNCEMENT_TIMEOUT)
-                            .takesSlices(TakesSlicesRequest.getDefaultInstance());
             return Optional.of(
-                    new Answer(
-                            report,
-                            VersionCodec.decode(report.getVersion())
-                                    .map(Release::of)
-                                    .orElse(Release.V0_3)));
-        } catch (StatusRuntimeException failure) {
-            return isUnknownMethod(failure)
-                    ? firstOrSecond(channel)
-                            .map(it -> new Answer(TakesSlicesResponse.getDefaultInstance(), it))
-                    : Optional.empty();
-        }
-    }
-
-    private static Optional<Release> firstOrSecond(Channel node) {
-        try {
-            var _ =
-                    AdmissionGrpc.newBlockingStub(node)
+                    SweepingGrpc.newBlockingStub(channels.apply(node))
                             .withDeadlineAfter(MailboxLimits.ANNOUNCEMENT_TIMEOUT)
-                            .listHeld(ListHeldRequest.getDefaultInstance());
-            return Optional.of(Release.V0_2);
-        } catch (StatusRuntimeException failure) {
-            return isUnknownMethod(failure) ? Optional.of(Release.V0_1) : Optional.empty();
+                            .takesSlices(TakesSlicesRequest.getDefaultInstance()));
+        } catch (StatusRuntimeException _) {
+            return Optional.empty();
         }
-    }
-
-    private static boolean isUnknownMethod(StatusRuntimeException failure) {
-        return failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
     }
 }

@@ -8,6 +8,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.Release;
 import io.culver.model.Version;
 import io.culver.proto.dialogue.DialogueRules;
+import io.culver.proto.routing.Ring;
 import java.util.List;
 import java.util.Optional;
 
@@ -69,14 +70,13 @@ public interface Peers {
     /**
      * What another node has reported of itself.
      *
-     * @param release absent if it does not answer
-     * @param version absent before 0.4, and if it does not answer
+     * @param version absent if it does not answer
      */
-    record Node(
-            String name,
-            Optional<Release> release,
-            Optional<Version> version,
-            boolean readsBucket) {}
+    record Node(String name, Optional<Version> version, boolean readsBucket) {
+        public Optional<Release> release() {
+            return version.map(Release::of);
+        }
+    }
 
     /** The name by which the others know this node, if that is known. */
     default Optional<String> ownName() {
@@ -94,30 +94,55 @@ public interface Peers {
     }
 
     /**
-     * A ready node that runs a release before this one. May call other nodes.
-     *
-     * <p>A node that does not answer counts as one of 0.4, which a cluster can still be upgraded
-     * from, and which would sweep held mail. So it holds up only what is newer, and no everyday
-     * command.
+     * A connected node of a release before {@link Release#OLDEST_NEIGHBOUR}. Returns immediately.
      */
-    default Optional<Node> before(Release needed) {
-        return needed == Release.V0_1
-                ? Optional.empty()
-                : others().stream()
-                        .filter(node ->
-                                node.release()
-                                        .map(it -> it.isBefore(needed))
-                                        .orElse(Release.V0_4.isBefore(needed)))
-                        .findFirst();
+    default Optional<String> tooOld() {
+        return Optional.empty();
     }
 
     /**
-     * Fails while there is a node {@link #before} this release: with {@code CANNOT}, or with {@code
-     * UNAVAILABLE} if that node does not answer.
+     * The guard against a node that is {@link #tooOld}, and could misread any change. Fails with
+     * {@code CANNOT}.
+     *
+     * @param use what would change something, as the subject of a sentence
+     */
+    default void requireNoneTooOld(String use) {
+        Optional<String> node = tooOld();
+        if (node.isPresent()) {
+            throw new MailException(
+                    MailError.CANNOT, use + " is refused, as " + Ring.describeTooOld(node.get()));
+        }
+    }
+
+    /**
+     * Whether all connected nodes have reported this release or a later one. May call other nodes.
+     */
+    default boolean allRun(Release needed) {
+        return tooOld().isEmpty() && before(needed).isEmpty();
+    }
+
+    /** Whether a node is known to run an earlier release. One that does not answer is not. */
+    default boolean hasNodeBefore(Release release) {
+        return tooOld().isPresent()
+                || others().stream()
+                        .flatMap(it -> it.release().stream())
+                        .anyMatch(it -> it.isBefore(release));
+    }
+
+    private Optional<Node> before(Release needed) {
+        return others().stream()
+                .filter(node -> node.release().map(it -> it.isBefore(needed)).orElse(true))
+                .findFirst();
+    }
+
+    /**
+     * Fails unless {@link #allRun} this release: with {@code CANNOT}, or with {@code UNAVAILABLE}
+     * if a node does not answer.
      *
      * @param use what needs the release, as the subject of a sentence
      */
     default void require(Release needed, String use) {
+        requireNoneTooOld(use);
         Optional<Node> earlier = before(needed);
         if (earlier.isPresent()) {
             String text = use + " must wait until mailbox node " + earlier.get().name();

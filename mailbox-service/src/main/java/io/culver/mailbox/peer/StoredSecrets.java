@@ -4,19 +4,16 @@ import io.culver.accounts.store.Registry;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.model.Release;
 import io.culver.storage.codec.SealingKeys;
 import java.nio.charset.StandardCharsets;
 
 /** Seals the rows of the registry that have a secret, with the operator's keys for credentials. */
-public record StoredSecrets(SealingKeys keys, Peers peers) {
-    public static final StoredSecrets NONE = new StoredSecrets(SealingKeys.none(), Peers.NONE);
+public record StoredSecrets(SealingKeys keys) {
+    public static final StoredSecrets NONE = new StoredSecrets(SealingKeys.none());
 
-    /** Returns the value as it is without keys, and while a node could not open it. */
+    /** Returns the value as it is without keys. */
     public Octets seal(String section, String name, Octets value) {
-        return keys.isEmpty() || peers.before(Release.V0_4).isPresent()
-                ? value
-                : keys.seal(value, place(section, name));
+        return keys.isEmpty() ? value : keys.seal(value, place(section, name));
     }
 
     /**

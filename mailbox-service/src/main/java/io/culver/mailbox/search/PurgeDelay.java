@@ -14,17 +14,11 @@ import java.time.Duration;
  */
 public record PurgeDelay(Duration within, Peers peers, RetentionSettings retentions) {
     public Duration of(AccountId account) {
-        return hasEarlierNode() || keepsNoPast(account) ? Duration.ZERO : within.minusDays(1);
-    }
-
-    /**
-     * It would delete a copy that waits. A node that does not answer must not make all accounts
-     * purge.
-     */
-    private boolean hasEarlierNode() {
-        return peers.others().stream()
-                .flatMap(it -> it.release().stream())
-                .anyMatch(it -> it.isBefore(Release.V0_6));
+        // A node of 0.5 would delete a copy that waits. A silent one must not make all accounts
+        // purge.
+        return peers.hasNodeBefore(Release.V0_6) || keepsNoPast(account)
+                ? Duration.ZERO
+                : within.minusDays(1);
     }
 
     /** That is how an operator erases expunged mail. */

@@ -5,14 +5,12 @@ import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.OpId;
-import io.culver.model.Release;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
@@ -28,20 +26,12 @@ public final class AccountLives {
 
     private final AccountOwners owners;
     private final AccountUidls uidls;
-    private final Peers peers;
     private final RandomGenerator random;
 
-    public AccountLives(
-            AccountOwners owners, UidlPages uidls, Peers peers, RandomGenerator random) {
+    public AccountLives(AccountOwners owners, UidlPages uidls, RandomGenerator random) {
         this.owners = owners;
         this.uidls = new AccountUidls(uidls, owners);
-        this.peers = peers;
         this.random = random;
-    }
-
-    /** Fails as {@link Peers#require}. */
-    public void requireKnownEverywhere(String use) {
-        peers.require(Release.V0_4, use);
     }
 
     /**
@@ -72,7 +62,7 @@ public final class AccountLives {
 
     /**
      * Makes mail programs load an account anew, also while they use it. That begins a life, unless
-     * an earlier node runs or the account is too busy. Fails unless the account accepts changes.
+     * the account is too busy. Fails unless the account accepts changes.
      */
     public void resync(AccountId account) {
         owners.statuses().requireOpen(account);
@@ -95,7 +85,6 @@ public final class AccountLives {
     private boolean tryToBeginInUse(AccountId account) {
         boolean hasBegun =
                 owners.owner(account).current().lives().later().size() < LifeLimits.LIVES
-                        && peers.before(Release.V0_4).isEmpty()
                         && tryToBegin(account, Optional.empty()).isPresent();
         if (hasBegun) {
             var _ = owners.owner(account).current(); // notifies its sessions

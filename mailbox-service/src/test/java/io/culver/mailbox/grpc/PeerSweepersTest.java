@@ -2,7 +2,6 @@ package io.culver.mailbox.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.peer.Peers;
@@ -89,20 +88,6 @@ class PeerSweepersTest {
 
         nodes.remove("d");
         assertDividedBetween("a", "b", "c");
-    }
-
-    @Test
-    void anEarlierVersionKeepsItsAccountsAndGetsNoSlicesUntilItIsUpgraded() throws IOException {
-        start("a", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
-        start("b");
-        start("c", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
-        assertDividedBetween("a", "c");
-        assertTrue(share("a").leftOut().test(ACCOUNT));
-
-        start("b", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
-        sweepers.forgetAnswers();
-        assertDividedBetween("a", "b", "c");
-        assertFalse(share("a").leftOut().test(ACCOUNT));
     }
 
     @Test

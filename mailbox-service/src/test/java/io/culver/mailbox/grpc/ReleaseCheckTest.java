@@ -1,8 +1,8 @@
 package io.culver.mailbox.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.datastax.oss.driver.api.core.metadata.Node;
 import io.culver.accounts.AccountsConfig;
@@ -33,16 +33,17 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReleaseCheckTest {
-    /** One other node, which has not answered if it has no release. */
-    private record Beside(Optional<Release> release) implements Peers {
+    /** Beside one node that has not answered, and perhaps one that is too old. */
+    private record Beside(Optional<String> tooOld) implements Peers {
         @Override
         public List<Node> others() {
-            return List.of(new Node("old:1", release, Optional.empty(), false));
+            return List.of(new Node("silent:1", Optional.empty(), false));
         }
 
         @Override
@@ -64,8 +65,8 @@ class ReleaseCheckTest {
 
     /** The request is empty, so it is invalid once it passes the check. */
     @ParameterizedTest
-    @CsvSource({"V0_1, CANNOT", "V0_2, INVALID"})
-    void aMailProgramCannotShareWhileTheFirstReleaseRuns(Release other, MailError error)
+    @CsvSource({"old:1, CANNOT", ", INVALID"})
+    void aMailProgramCannotShareWhileANodeIsTooOld(@Nullable String old, MailError error)
             throws IOException {
         Store store = MemoryStore.open();
         var config =
@@ -78,7 +79,7 @@ class ReleaseCheckTest {
                         QuotaLimits.NONE);
         var node =
                 NodeEnvironment.of(
-                        new Beside(Optional.of(other)),
+                        new Beside(Optional.ofNullable(old)),
                         Clock.systemUTC(),
                         new SecureRandom(),
                         new SimpleMeterRegistry(),
@@ -112,15 +113,16 @@ class ReleaseCheckTest {
     }
 
     @Test
-    void aNodeThatDoesNotAnswerHoldsUpOnlyWhatIsNew() {
+    void aNodeThatDoesNotAnswerHoldsUpOnlyWhatNeedsItsVersion() {
         Peers peers = new Beside(Optional.empty());
 
-        assertTrue(peers.before(Release.V0_4).isEmpty());
-        assertTrue(peers.before(Release.V0_5).isPresent(), "it could sweep held mail");
+        peers.requireNoneTooOld("This");
+        assertFalse(peers.hasNodeBefore(Release.latest()));
+        assertFalse(peers.allRun(Release.V0_5), "it could sweep held mail");
         MailException refusal =
                 assertThrows(MailException.class, () -> peers.require(Release.latest(), "This"));
         assertEquals(
-                "This must wait until mailbox node old:1 reports its version",
+                "This must wait until mailbox node silent:1 reports its version",
                 refusal.getMessage());
     }
 }

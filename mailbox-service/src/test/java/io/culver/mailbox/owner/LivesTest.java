@@ -1,10 +1,8 @@
 package io.culver.mailbox.owner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.datastax.oss.driver.api.core.metadata.Node;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Annotations;
 import io.culver.mailbox.domain.Change;
@@ -13,7 +11,6 @@ import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.limits.RetentionLimits;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.upkeep.AccountLives;
 import io.culver.model.AccountId;
@@ -22,12 +19,10 @@ import io.culver.model.DataSize;
 import io.culver.model.Flags;
 import io.culver.model.InternalDate;
 import io.culver.model.Lives;
-import io.culver.model.MailException;
 import io.culver.model.MailboxDelta;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
-import io.culver.model.Release;
 import io.culver.model.ThreadId;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
@@ -50,8 +45,7 @@ class LivesTest {
     private final ManualClock clock = new ManualClock();
     private final OwnerRig rig = new OwnerRig(1).with(clock);
     private final AccountOwners node = rig.node();
-    private final AccountLives lives =
-            new AccountLives(node, rig.store().uidls(), Peers.NONE, new Random(7));
+    private final AccountLives lives = new AccountLives(node, rig.store().uidls(), new Random(7));
 
     @BeforeEach
     void fill() {
@@ -192,21 +186,6 @@ class LivesTest {
     }
 
     @Test
-    void noLifeBeginsWhileAnEarlierNodeRuns() {
-        var beside =
-                new AccountLives(node, rig.store().uidls(), new BesideEarlierNode(), new Random(7));
-        long validity = owner().current().counters().lastUidValidity();
-        beside.resync(ACCOUNT);
-
-        assertEquals(Lives.FIRST, owner().current().lives());
-        assertTrue(owner().current().counters().lastUidValidity() > validity);
-        assertEquals(
-                "Unpacking must wait until mailbox node b:7100 is upgraded: it runs 0.3, and 0.4 is needed",
-                assertThrows(MailException.class, () -> beside.requireKnownEverywhere("Unpacking"))
-                        .getMessage());
-    }
-
-    @Test
     void aReplayContinuesInTheArchivesOfALaterCheckpoint() {
         AccountState before = owner().current();
         var _ = lives.begin(ACCOUNT, Optional.empty());
@@ -226,28 +205,5 @@ class LivesTest {
                                 });
         assertTrue(isOvertaken.get());
         assertEquals(5, end.messageCount());
-    }
-
-    private static final class BesideEarlierNode implements Peers {
-        @Override
-        public List<Node> others() {
-            return List.of(new Node("b:7100", Optional.of(Release.V0_3), Optional.empty(), false));
-        }
-
-        @Override
-        public boolean belongsElsewhere(AccountId account) {
-            return false;
-        }
-
-        @Override
-        public void announce(AccountId account, ModSeq seq) {}
-
-        @Override
-        public boolean sweep(AccountId account) {
-            return false;
-        }
-
-        @Override
-        public void onMove(Runnable listener) {}
     }
 }

@@ -11,7 +11,6 @@ import io.culver.mailbox.domain.RandomRequests;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.Story;
 import io.culver.mailbox.limits.RetentionLimits;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.upkeep.AccountLives;
 import io.culver.model.EntryId;
@@ -154,7 +153,7 @@ class PastTest {
         assertEquals(Optional.empty(), rig.owner().changes().contentsSince(since, known));
         assertTrue(rig.owner().changes().contentsSinceSwept(since, since).orElseThrow().isReset());
         var _ =
-                new AccountLives(rig.node(), rig.store().uidls(), Peers.NONE, new Random(7))
+                new AccountLives(rig.node(), rig.store().uidls(), new Random(7))
                         .begin(OwnerRig.ACCOUNT, Optional.empty());
         assertEquals(Optional.empty(), rig.owner().changes().contentsSinceSwept(since, since));
     }

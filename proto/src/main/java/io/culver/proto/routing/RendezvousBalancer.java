@@ -18,14 +18,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a connection to each node. A {@link Picker} routes the calls; everything else runs in the
  * channel's synchronization context.
  */
 final class RendezvousBalancer extends LoadBalancer {
+    private static final Logger log = LoggerFactory.getLogger(RendezvousBalancer.class);
+
     private final Helper helper;
     private final Ring ring;
     private final Map<String, Node> nodes = new LinkedHashMap<>();
@@ -48,6 +53,12 @@ final class RendezvousBalancer extends LoadBalancer {
 
         /** False once the target no longer names the node. */
         private boolean isNamed = true;
+
+        /** Whether the connection leads to a node that is too old to get calls. */
+        private boolean isTooOld;
+
+        /** Whether the node has neither failed nor reported its weight since it was found. */
+        private boolean isNew = true;
 
         /** Null unless the node is connected and its weight is followed. */
         private @Nullable WeightStream weights;
@@ -129,9 +140,11 @@ final class RendezvousBalancer extends LoadBalancer {
         if (now.getState() == TRANSIENT_FAILURE) {
             lastFailure = now.getStatus();
         }
+        node.isNew &= now.getState() != TRANSIENT_FAILURE;
         // A failed node counts as failed until it is ready, however often it reconnects.
         boolean onlyTries = now.getState() == CONNECTING || now.getState() == IDLE;
-        if (node.state != TRANSIENT_FAILURE || !onlyTries) {
+        if (node.state != TRANSIENT_FAILURE || node.isTooOld || !onlyTries) {
+            node.isTooOld = false;
             node.state = now.getState();
             follow(node);
             publish();
@@ -150,10 +163,29 @@ final class RendezvousBalancer extends LoadBalancer {
                             ring.introduction(),
                             weight -> {
                                 node.weight = weight;
+                                node.isNew = false;
                                 publish();
                             });
-            node.weights.open();
+            node.weights.start(() -> refuse(node));
         }
+    }
+
+    /** The node counts as failed until its next connection, which may lead to an upgraded one. */
+    private void refuse(Node node) {
+        String reason = Ring.describeTooOld(node.name);
+        log.atError()
+                .addKeyValue("node", node.name)
+                .addKeyValue("reason", reason)
+                .log("Mailbox node is too old, and gets no calls");
+        lastFailure = Status.UNAVAILABLE.withDescription(reason);
+        node.state = TRANSIENT_FAILURE;
+        node.isTooOld = true;
+        node.isNew = false;
+        publish();
+    }
+
+    private Set<String> names(Predicate<Node> which) {
+        return nodes.values().stream().filter(which).map(it -> it.name).collect(Collectors.toSet());
     }
 
     private void publish() {
@@ -181,8 +213,11 @@ final class RendezvousBalancer extends LoadBalancer {
         // The picker first, as listeners of the ring make calls immediately.
         helper.updateBalancingState(
                 state, new Picker(candidates, routes, state, lastFailure, ring));
-        ring.found(nodes.keySet());
+        ring.found(nodes.keySet(), names(it -> it.isTooOld));
         ring.changed(routes);
+        if (names(it -> it.isNew).isEmpty()) {
+            ring.allAnswered();
+        }
     }
 
     private static ConnectivityState overall(Collection<Node> nodes) {

@@ -1,6 +1,7 @@
 package io.culver.proto.routing;
 
 import io.culver.model.AccountId;
+import io.culver.model.Release;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -20,9 +21,11 @@ public final class Ring {
     private final LongAdder detours = new LongAdder();
     private final List<Runnable> weightListeners = new CopyOnWriteArrayList<>();
     private final LongAdder losses = new LongAdder();
+    private final CountDownLatch firstAnswers = new CountDownLatch(1);
     private final boolean isWeighted;
     private volatile Routes routes;
     private volatile Set<String> known = Set.of();
+    private volatile Optional<String> tooOld = Optional.empty();
     private volatile Optional<Introduction> introduction = Optional.empty();
 
     Ring(Set<String> ready, boolean isWeighted) {
@@ -61,8 +64,36 @@ public final class Ring {
         return all;
     }
 
-    void found(Set<String> nodes) {
+    void found(Set<String> nodes, Set<String> tooOldNodes) {
         known = Set.copyOf(nodes);
+        tooOld = tooOldNodes.stream().sorted().findFirst();
+    }
+
+    /**
+     * A connected mailbox node of a release before {@link Release#OLDEST_NEIGHBOUR}. It is not
+     * ready.
+     */
+    public Optional<String> tooOld() {
+        return tooOld;
+    }
+
+    /** Names such a node, and what the operator must do. */
+    public static String describeTooOld(String node) {
+        return "mailbox node %s runs a version before %s, which cannot work beside %s: upgrade the cluster to 0.6 first, or stop all its old mailbox nodes"
+                .formatted(node, Release.OLDEST_NEIGHBOUR, Release.latest());
+    }
+
+    void allAnswered() {
+        firstAnswers.countDown();
+    }
+
+    /** Waits until each mailbox node has answered once or has failed, but not longer than this. */
+    public void awaitFirstAnswers(Duration most) {
+        try {
+            var _ = firstAnswers.await(most.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** The node that owns an account; empty if no node is ready. */

@@ -6,7 +6,6 @@ import io.culver.proto.mailbox.v1.WeightsGrpc;
 import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.LoadBalancer;
-import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +40,18 @@ final class WeightStream implements StreamObserver<NodeWeight> {
         this.listener = listener;
     }
 
-    void open() {
+    /** Opens the stream, unless the node turns out to be too old. */
+    void start(Runnable ifTooOld) {
+        var probe =
+                new ReleaseProbe(
+                        node,
+                        request.getRole(),
+                        () -> whileOpen(this::open),
+                        () -> whileOpen(ifTooOld));
+        context.run(probe::start);
+    }
+
+    private void open() {
         if (!context.isCancelled()) {
 
             context.run(() -> WeightsGrpc.newStub(node).follow(request, this));
@@ -68,15 +78,14 @@ final class WeightStream implements StreamObserver<NodeWeight> {
             if (!hasWeight) {
                 listener.accept(Weight.FULL);
             }
-            if (Status.fromThrowable(failure).getCode() != Status.Code.UNIMPLEMENTED) {
-                var _ =
-                        helper.getSynchronizationContext()
-                                .schedule(
-                                        this::open,
-                                        RETRY_SECONDS,
-                                        TimeUnit.SECONDS,
-                                        helper.getScheduledExecutorService());
-            }
+
+            var _ =
+                    helper.getSynchronizationContext()
+                            .schedule(
+                                    this::open,
+                                    RETRY_SECONDS,
+                                    TimeUnit.SECONDS,
+                                    helper.getScheduledExecutorService());
         });
     }
 

@@ -2,6 +2,11 @@ package io.culver.proto.routing;
 
 import io.culver.model.AccountId;
 import io.culver.proto.IdCodec;
+import io.culver.proto.mailbox.v1.FollowWeightRequest;
+import io.culver.proto.mailbox.v1.LeaveRequest;
+import io.culver.proto.mailbox.v1.LeaveResponse;
+import io.culver.proto.mailbox.v1.NodeWeight;
+import io.culver.proto.mailbox.v1.WeightsGrpc;
 import io.culver.proto.search.v1.AdvanceRequest;
 import io.culver.proto.search.v1.AdvanceResponse;
 import io.culver.proto.search.v1.SearchGrpc;
@@ -31,6 +36,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -61,8 +67,26 @@ final class TestNodes implements AutoCloseable {
         start(name, service);
     }
 
-    void start(String name, BindableService service) throws IOException {
-        servers.put(name, InProcessServerBuilder.forName(name).addService(service).build().start());
+    void start(String name, BindableService... services) throws IOException {
+        var server = InProcessServerBuilder.forName(name);
+        Arrays.stream(services).forEach(server::addService);
+        servers.put(name, server.build().start());
+    }
+
+    /** The service as 0.6 has it, which passes each stream of weights to a handler. */
+    static BindableService weights(Consumer<StreamObserver<NodeWeight>> handler) {
+        return new WeightsGrpc.WeightsImplBase() {
+            @Override
+            public void follow(FollowWeightRequest request, StreamObserver<NodeWeight> out) {
+                handler.accept(out);
+            }
+
+            @Override
+            public void leave(LeaveRequest request, StreamObserver<LeaveResponse> out) {
+                out.onNext(LeaveResponse.getDefaultInstance());
+                out.onCompleted();
+            }
+        };
     }
 
     void stop(String name) throws InterruptedException {

@@ -3,9 +3,7 @@ package io.culver.proto.routing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.proto.mailbox.v1.FollowWeightRequest;
 import io.culver.proto.mailbox.v1.NodeWeight;
-import io.culver.proto.mailbox.v1.WeightsGrpc;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.Map;
@@ -19,10 +17,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A caller with one node that reports its weight, and one of an earlier version. */
+/** A caller with one node that reports its weight, and one that always has the full weight. */
 class WeightStreamTest {
     private final String weighted = "a-" + UUID.randomUUID();
-    private final String earlier = "b-" + UUID.randomUUID();
+    private final String other = "b-" + UUID.randomUUID();
     private final TestNodes nodes = new TestNodes();
     private final BlockingQueue<StreamObserver<NodeWeight>> streams = new LinkedBlockingQueue<>();
     private final Semaphore changes = new Semaphore(0);
@@ -31,20 +29,16 @@ class WeightStreamTest {
 
     @BeforeEach
     void start() throws IOException, InterruptedException {
-        nodes.start(earlier);
         nodes.start(
-                weighted,
-                new WeightsGrpc.WeightsImplBase() {
-                    @Override
-                    public void follow(FollowWeightRequest ask, StreamObserver<NodeWeight> out) {
-                        streams.add(out);
-                    }
-                });
-        ring = nodes.to(Nodes::weightedRing, weighted, earlier).ring();
+                other,
+                TestNodes.weights(
+                        out -> out.onNext(NodeWeight.newBuilder().setPercent(100).build())));
+        nodes.start(weighted, TestNodes.weights(streams::add));
+        ring = nodes.to(Nodes::weightedRing, weighted, other).ring();
         ring.listen(changes::release);
         ring.listenToWeights(changes::release);
         stream = streams.take();
-        await(Map.of(weighted, Weight.NONE, earlier, Weight.FULL));
+        await(Map.of(weighted, Weight.NONE, other, Weight.FULL));
     }
 
     @AfterEach
@@ -65,17 +59,17 @@ class WeightStreamTest {
     @Test
     void keepsAStoppingNodeThatDnsHasDroppedUntilItEnds() throws InterruptedException {
         report(new Weight(100, true));
-        nodes.rename(earlier);
+        nodes.rename(other);
         report(new Weight(50, true));
         nodes.stop(weighted);
-        await(Map.of(earlier, Weight.FULL));
+        await(Map.of(other, Weight.FULL));
     }
 
     @Test
     void leavesAnyOtherNodeThatDnsHasDropped() throws InterruptedException {
         report(Weight.FULL);
-        nodes.rename(earlier);
-        await(Map.of(earlier, Weight.FULL));
+        nodes.rename(other);
+        await(Map.of(other, Weight.FULL));
     }
 
     @Test
@@ -89,7 +83,7 @@ class WeightStreamTest {
                         .setPercent(weight.percent())
                         .setLeaving(weight.isLeaving())
                         .build());
-        await(Map.of(weighted, weight, earlier, Weight.FULL));
+        await(Map.of(weighted, weight, other, Weight.FULL));
     }
 
     private void await(Map<String, Weight> weights) throws InterruptedException {

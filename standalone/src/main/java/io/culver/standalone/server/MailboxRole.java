@@ -22,6 +22,7 @@ import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.routing.NamedNodes;
 import io.culver.proto.routing.Nodes;
+import io.culver.proto.routing.Ring;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.sieve.SieveLanguage;
 import io.culver.standalone.administration.AdministrationClient;
@@ -76,6 +77,7 @@ final class MailboxRole {
         // Created before the channel, so closed after it: the channel reports its nodes to the end.
         Executor peerThreads = process.threads();
         Nodes nodes = services.mailbox();
+        requireNoneTooOld(nodes.ring());
         var peers = new PeerNodes(nodes, it -> Addresses.isHere(it, address), peerThreads);
         var roster = new Roster(process.introduction().instance(), process.clock());
         var sensors =
@@ -115,6 +117,14 @@ final class MailboxRole {
         closers.add(membership.join());
         process.listens("mailbox", address);
         start(started);
+    }
+
+    /** To be called before the store is opened, which may change its schema. */
+    private static void requireNoneTooOld(Ring ring) {
+        Optional<String> node = ring.tooOld();
+        if (node.isPresent()) {
+            throw new ConfigurationException(Ring.describeTooOld(node.get()));
+        }
     }
 
     /** Starts a service that only this process calls. */

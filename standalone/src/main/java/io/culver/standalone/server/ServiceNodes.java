@@ -13,6 +13,11 @@ final class ServiceNodes {
     /** The longest time between two attempts to reach a lost node. */
     private static final Duration RECONNECTION = Duration.ofSeconds(5);
 
+    /**
+     * How long a start waits to learn the versions of mailbox nodes. A silent one is judged later.
+     */
+    private static final Duration FIRST_ANSWERS = Duration.ofSeconds(3);
+
     private final ProcessParts process;
     private final ServiceTrust trust;
 
@@ -24,6 +29,7 @@ final class ServiceNodes {
     Nodes mailbox() {
         String target = process.settings().mailbox().target();
         Nodes nodes = connect(ProcessRole.MAILBOX, "culver.mailbox.target", target);
+        nodes.ring().awaitFirstAnswers(FIRST_ANSWERS);
         process.goodbyes().add(() -> process.introduction().leave(nodes));
         return nodes;
     }

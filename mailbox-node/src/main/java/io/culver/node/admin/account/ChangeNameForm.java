@@ -54,11 +54,6 @@ public record ChangeNameForm(
     }
 
     @Override
-    public Release needs() {
-        return sets() ? Release.V0_3 : Release.V0_1;
-    }
-
-    @Override
     public Audit audit() {
         return Audit.of(sets() || reset ? "set-name-form" : "show-name-form").withAccount(account);
     }
@@ -69,7 +64,7 @@ public record ChangeNameForm(
             throw new MailException(MailError.INVALID, "give either --reset or a form");
         }
         if (sets()) {
-            on.topic().frontEnds().require(needs(), "A form of names");
+            on.topic().frontEnds().require(Release.V0_3, "A form of names");
         }
         if (sets() || reset) {
             on.topic()

@@ -4,7 +4,6 @@ import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
@@ -51,11 +50,6 @@ public record ChangeRetention(
 
     /** The period that applies afterwards. */
     public record Retained(Duration retention) {}
-
-    @Override
-    public Release needs() {
-        return period.isPresent() ? Release.V0_2 : Release.V0_1;
-    }
 
     @Override
     public boolean deletesForGood() {

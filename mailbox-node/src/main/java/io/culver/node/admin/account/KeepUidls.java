@@ -3,7 +3,6 @@ package io.culver.node.admin.account;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.model.Uid;
 import io.culver.model.Uidls;
 import io.culver.node.frame.api.Argument;
@@ -50,11 +49,6 @@ public record KeepUidls(
 
     /** A message of INBOX with its UIDL. */
     public record Kept(long uid, String uidl) {}
-
-    @Override
-    public Release needs() {
-        return uidls.isEmpty() ? Release.V0_1 : Release.V0_3;
-    }
 
     @Override
     public Audit audit() {

@@ -4,7 +4,6 @@ import io.culver.accounts.intent.Intents;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
@@ -17,7 +16,6 @@ import io.culver.node.frame.api.Right;
 @Description(
         name = "account rename",
         right = Right.ACCOUNTS,
-        needs = Release.V0_2,
         text = "Gives an account another login name. Its password, mail and aliases stay.")
 public record RenameAccount(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,

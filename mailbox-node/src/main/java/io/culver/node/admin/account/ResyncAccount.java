@@ -2,7 +2,6 @@ package io.culver.node.admin.account;
 
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
@@ -21,7 +20,6 @@ import java.util.function.Consumer;
 @Description(
         name = "account resync",
         right = Right.ACCOUNTS,
-        needs = Release.V0_2,
         task = true,
         reportsProgress = true,
         text = {

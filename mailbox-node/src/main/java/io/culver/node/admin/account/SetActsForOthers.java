@@ -2,7 +2,6 @@ package io.culver.node.admin.account;
 
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -15,7 +14,6 @@ import io.culver.node.frame.api.Right;
         name = "account acts-for-others",
         audit = "set-acts-for-others",
         right = Right.SYSTEM,
-        needs = Release.V0_2,
         text = {
             "Sets whether a user may log in to all other accounts with their own credentials.",
             "Programs that move mail, and groupware, need such a user. Each such login is logged."

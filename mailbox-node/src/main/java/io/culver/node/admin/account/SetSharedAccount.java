@@ -1,7 +1,6 @@
 package io.culver.node.admin.account;
 
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -14,7 +13,6 @@ import io.culver.node.frame.api.Right;
         name = "account shared",
         audit = "set-metadata",
         right = Right.ACCOUNTS,
-        needs = Release.V0_2,
         text = {
             "Sets whether an account belongs to no user, such as info@example.org.",
             "Those who may use its mailboxes find them below Shared instead of Other Users."

@@ -5,7 +5,6 @@ import io.culver.accounts.hosting.ledger.DomainSettings;
 import io.culver.accounts.hosting.ledger.Ledger;
 import io.culver.mailbox.work.Step;
 import io.culver.model.DomainName;
-import io.culver.model.Release;
 import io.culver.node.admin.account.QuotaAmount;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -22,7 +21,6 @@ import java.util.Optional;
         name = "domain add",
         audit = "add-domain",
         right = Right.SYSTEM,
-        needs = Release.V0_3,
         task = true,
         takesLong = true,
         text = {
@@ -64,11 +62,6 @@ public record AddDomain(
     @Override
     public boolean isTask() {
         return background;
-    }
-
-    @Override
-    public Release needs() {
-        return background ? Release.V0_4 : Release.V0_3;
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.culver.node.admin.domain;
 import io.culver.model.DomainName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.admin.account.QuotaAmount;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -20,7 +19,6 @@ import java.util.Optional;
         name = "domain set",
         audit = "change-domain",
         right = Right.ACCOUNTS,
-        needs = Release.V0_3,
         text = {
             "Changes the name shown, the standard quota or the limits of a domain, and shows it.",
             "What is not given stays as it is. A change is refused if the domain's accounts would exceed its limits."

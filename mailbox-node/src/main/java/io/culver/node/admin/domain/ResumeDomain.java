@@ -2,7 +2,6 @@ package io.culver.node.admin.domain;
 
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.model.DomainName;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -15,7 +14,6 @@ import io.culver.node.frame.api.Right;
         name = "domain resume",
         audit = "resume-domain",
         right = Right.SYSTEM,
-        needs = Release.V0_5,
         text = "Ends the suspension of a domain. Accounts that were disabled one by one stay so.")
 public record ResumeDomain(
         @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain)

@@ -2,7 +2,6 @@ package io.culver.node.admin.domain;
 
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.model.DomainName;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -15,7 +14,6 @@ import io.culver.node.frame.api.Right;
         name = "domain suspend",
         audit = "suspend-domain",
         right = Right.SYSTEM,
-        needs = Release.V0_5,
         text = {
             "Refuses all logins to the accounts of a domain, ends their sessions, and lets its mail wait at the MTA.",
             "Nothing is deleted. Postfix returns waiting mail after its maximal_queue_lifetime, usually five days."

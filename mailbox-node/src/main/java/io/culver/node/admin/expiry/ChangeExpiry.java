@@ -6,7 +6,6 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
@@ -60,11 +59,6 @@ public record ChangeExpiry(
         private String text() {
             return new ExpiryPeriod(days.orElse(0)) + (own ? "" : " (default)");
         }
-    }
-
-    @Override
-    public Release needs() {
-        return trash.isPresent() || junk.isPresent() ? Release.V0_3 : Release.V0_1;
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
@@ -20,7 +19,6 @@ import java.util.Optional;
 @Description(
         name = "group address add",
         right = Right.ACCOUNTS,
-        needs = Release.V0_5,
         text = {
             "Gives a group an address: each of its users gets a copy of the mail.",
             "Postfix needs the table groups in virtual_alias_maps. The group can have 1,000 users."

@@ -47,7 +47,7 @@ public record GroupTopic(
                 erasure,
                 new ListIndex(
                         "group-index",
-                        Release.V0_4,
+                        Release.OLDEST_NEIGHBOUR,
                         core.accounts().store().registry(),
                         core.node().peers(),
                         core.accounts().accounts().groups()::fillIndex));

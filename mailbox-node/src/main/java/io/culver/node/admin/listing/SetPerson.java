@@ -1,7 +1,6 @@
 package io.culver.node.admin.listing;
 
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -17,7 +16,6 @@ import java.util.Optional;
         name = "account person",
         audit = "set-person",
         right = Right.ACCOUNTS,
-        needs = Release.V0_4,
         text = "Sets the name of the person who has an account, by which account find finds it.")
 public record SetPerson(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,

@@ -4,7 +4,6 @@ import io.culver.accounts.credential.AppPasswords;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.Network;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.model.login.AppPassword;
 import io.culver.node.frame.access.OwnPassword;
@@ -72,11 +71,6 @@ public record AddAppPassword(
                 terms.access() == AppPassword.Access.NO_SEND,
                 terms.access() == AppPassword.Access.SEND_ONLY,
                 presentPassword);
-    }
-
-    @Override
-    public Release needs() {
-        return noSend || sendOnly ? Release.V0_3 : Release.V0_2;
     }
 
     @Override

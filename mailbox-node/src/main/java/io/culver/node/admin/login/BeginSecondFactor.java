@@ -3,7 +3,6 @@ package io.culver.node.admin.login;
 import io.culver.accounts.credential.OneTimeCode;
 import io.culver.model.LoginName;
 import io.culver.model.Octets;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -18,7 +17,6 @@ import io.culver.node.frame.api.TextForms;
         name = "second-factor begin",
         audit = "begin-second-factor",
         right = Right.ACCOUNTS,
-        needs = Release.V0_2,
         users = true,
         byLink = true,
         text = {

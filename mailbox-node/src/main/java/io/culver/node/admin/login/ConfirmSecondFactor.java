@@ -4,7 +4,6 @@ import io.culver.accounts.credential.OneTimeCode;
 import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
@@ -20,7 +19,6 @@ import java.util.Optional;
         name = "second-factor confirm",
         audit = "confirm-second-factor",
         right = Right.ACCOUNTS,
-        needs = Release.V0_2,
         users = true,
         byLink = true,
         text = {

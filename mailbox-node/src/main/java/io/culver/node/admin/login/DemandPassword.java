@@ -4,7 +4,6 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.admin.account.Switch;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
@@ -18,7 +17,6 @@ import io.culver.node.frame.api.Right;
 @Description(
         name = "account demand password",
         right = Right.ACCOUNTS,
-        needs = Release.V0_5,
         text = {
             "Demands a new password: the console serves the user only after they have chosen one.",
             "Mail programs keep working with the present one. A password that you set does not meet the demand."

@@ -4,7 +4,6 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.admin.account.Switch;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
@@ -18,7 +17,6 @@ import io.culver.node.frame.api.Right;
 @Description(
         name = "account demand sign-on",
         right = Right.ACCOUNTS,
-        needs = Release.V0_5,
         text = {
             "Demands a new authentication: the console's single sign-on refuses the sessions that the provider has now.",
             "A lock-out in the console does so, too. Logins that are open stay until session end."

@@ -8,7 +8,6 @@ import io.culver.accounts.session.OpenSessions;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.accounts.throttle.HeldLogins;
 import io.culver.mailbox.MailboxService;
-import io.culver.mailbox.peer.Peers;
 import io.culver.node.frame.access.Access;
 import io.culver.node.frame.access.AccessTopic;
 import io.culver.node.frame.access.ConsoleLogins;
@@ -34,8 +33,7 @@ public record LoginTopic(
         ConsoleLogins logins,
         OwnPassword ownPassword,
         LoginDemands demands,
-        boolean authenticatesAnew,
-        Peers peers)
+        boolean authenticatesAnew)
         implements Topic {
     public static final Commands<LoginTopic> COMMANDS =
             new Commands<>(
@@ -87,7 +85,6 @@ public record LoginTopic(
                 access.logins(),
                 access.ownPassword(),
                 access.demands(),
-                access.authenticatesAnew(),
-                core.node().peers());
+                access.authenticatesAnew());
     }
 }

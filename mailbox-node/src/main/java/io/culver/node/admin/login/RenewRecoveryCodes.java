@@ -2,7 +2,6 @@ package io.culver.node.admin.login;
 
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
@@ -20,7 +19,6 @@ import java.util.Optional;
         name = "second-factor recovery-codes",
         audit = "make-recovery-codes",
         right = Right.ACCOUNTS,
-        needs = Release.V0_4,
         users = true,
         byLink = true,
         text =

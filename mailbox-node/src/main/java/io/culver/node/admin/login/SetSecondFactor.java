@@ -6,7 +6,6 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.admin.account.Switch;
 import io.culver.node.frame.api.Argument;
@@ -23,7 +22,6 @@ import java.util.Optional;
         name = "account second-factor",
         audit = "set-second-factor",
         right = Right.ACCOUNTS,
-        needs = Release.V0_2,
         text = {
             "Sets whether the account's password alone is enough to log in.",
             "If it is not, mail programs need app passwords or access tokens."

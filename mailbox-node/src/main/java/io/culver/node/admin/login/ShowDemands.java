@@ -2,7 +2,6 @@ package io.culver.node.admin.login;
 
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -43,7 +42,7 @@ public record ShowDemands(
                 topic.authenticatesAnew()
                         ? topic.demands().of(user.account()).signOn()
                         : Optional.empty(),
-                topic.authenticatesAnew() && topic.peers().before(Release.V0_5).isEmpty());
+                topic.authenticatesAnew());
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.culver.model.AclIdentifier;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
@@ -27,7 +26,6 @@ import java.util.Optional;
 @Description(
         name = "mailbox sender",
         right = Right.ACCOUNTS,
-        needs = Release.V0_5,
         users = true,
         byLink = true,
         text = {

@@ -3,7 +3,6 @@ package io.culver.node.admin.mailbox;
 import io.culver.model.AnnotationName;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -16,7 +15,6 @@ import io.culver.node.frame.api.Right;
         name = "mailbox seen",
         audit = "set-metadata",
         right = Right.ACCOUNTS,
-        needs = Release.V0_2,
         users = true,
         text = {
             "Sets whether each user of shared mailboxes sees what they have read themselves,",

@@ -3,7 +3,6 @@ package io.culver.node.admin.mailbox;
 import io.culver.model.AnnotationName;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
-import io.culver.model.Release;
 import io.culver.model.SpecialUse;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -20,7 +19,6 @@ import io.culver.node.frame.api.Right;
         name = "mailbox use",
         audit = "set-metadata",
         right = Right.ACCOUNTS,
-        needs = Release.V0_2,
         users = true,
         text =
                 "Makes a mailbox the one for sent mail, drafts or the like. The mailbox that"

@@ -10,7 +10,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
-import io.culver.model.Release;
 import io.culver.model.RightsChange;
 import io.culver.model.Secret;
 import io.culver.node.frame.access.OwnPassword;
@@ -30,7 +29,6 @@ import java.util.Optional;
         name = "mailbox share",
         audit = "set-acl",
         right = Right.ACCOUNTS,
-        needs = Release.V0_2,
         users = true,
         byLink = true,
         text = "Lets another user, a group or everybody use mailboxes.")

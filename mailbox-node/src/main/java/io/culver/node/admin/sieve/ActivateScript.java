@@ -1,7 +1,6 @@
 package io.culver.node.admin.sieve;
 
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptName;
 import io.culver.node.frame.access.OwnPassword;
@@ -18,7 +17,6 @@ import java.util.Optional;
         name = "sieve activate",
         audit = "set-metadata",
         right = Right.CONTENT,
-        needs = Release.V0_2,
         users = true,
         byLink = true,
         text = "Filters arriving mail by this script, and by no other.")

@@ -4,7 +4,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
@@ -26,7 +25,6 @@ import java.util.Optional;
         name = "filter add",
         audit = "add-filter",
         right = Right.CONTENT,
-        needs = Release.V0_2,
         users = true,
         byLink = true,
         text = {

@@ -1,6 +1,5 @@
 package io.culver.node.admin.sieve;
 
-import io.culver.model.Release;
 import io.culver.model.sieve.GlobalScripts.Place;
 import io.culver.model.sieve.ScriptText;
 import io.culver.node.frame.api.Argument;
@@ -15,7 +14,6 @@ import io.culver.node.frame.api.Right;
         name = "sieve put-global",
         audit = "put-global-script",
         right = Right.SYSTEM,
-        needs = Release.V0_3,
         text = {
             "Adds or replaces a script for all users.",
             "All nodes use it within five seconds."

@@ -1,7 +1,6 @@
 package io.culver.node.admin.sieve;
 
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.ScriptText;
@@ -19,7 +18,6 @@ import java.util.Optional;
         name = "sieve put",
         audit = "set-metadata",
         right = Right.CONTENT,
-        needs = Release.V0_2,
         users = true,
         byLink = true,
         text = "Adds or replaces a script.")

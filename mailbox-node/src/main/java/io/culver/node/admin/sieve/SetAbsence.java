@@ -3,7 +3,6 @@ package io.culver.node.admin.sieve;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.node.admin.account.Switch;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -24,7 +23,6 @@ import java.util.stream.Stream;
         name = "absence set",
         audit = "set-absence",
         right = Right.CONTENT,
-        needs = Release.V0_2,
         users = true,
         byLink = true,
         text = {

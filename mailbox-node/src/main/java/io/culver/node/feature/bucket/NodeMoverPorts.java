@@ -80,7 +80,8 @@ public record NodeMoverPorts(
                 peers.others().stream()
                         .filter(it -> !it.readsBucket())
                         .findFirst()
-                        .map(Peers.Node::name);
+                        .map(Peers.Node::name)
+                        .or(peers::tooOld);
         if (node.isPresent()) {
             throw new MailException(
                     MailError.UNAVAILABLE,
@@ -96,7 +97,7 @@ public record NodeMoverPorts(
 
     @Override
     public boolean maySlim() {
-        return peers.before(Release.V0_5).isEmpty();
+        return peers.allRun(Release.V0_5);
     }
 
     @Override

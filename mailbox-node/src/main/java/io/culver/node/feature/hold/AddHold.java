@@ -4,7 +4,6 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.feature.hold.store.Matter;
 import io.culver.node.feature.hold.store.MatterName;
 import io.culver.node.frame.api.Argument;
@@ -25,7 +24,6 @@ import java.util.Map;
 @Description(
         name = "hold add",
         right = Right.HOLDS,
-        needs = Release.V0_5,
         limitsItself = true,
         json = true,
         takesLong = true,
@@ -65,7 +63,7 @@ public record AddHold(
         }
         HoldTopic topic = on.topic();
         MatterName name = VisibleMatters.qualified(matter, on.caller());
-        topic.sites().requireReady("'hold add'");
+        topic.requireObeyed("'hold add'");
         Map<AccountId, LoginName> found = topic.named().find(name, accounts, ids);
         Matter placed =
                 topic.placing()

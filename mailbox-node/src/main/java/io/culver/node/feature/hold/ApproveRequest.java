@@ -1,6 +1,5 @@
 package io.culver.node.feature.hold;
 
-import io.culver.model.Release;
 import io.culver.node.feature.hold.store.Matter;
 import io.culver.node.feature.hold.store.MatterName;
 import io.culver.node.frame.api.Argument;
@@ -16,7 +15,6 @@ import io.culver.node.frame.api.Right;
 @Description(
         name = "hold approve",
         right = Right.HOLDS,
-        needs = Release.V0_5,
         limitsItself = true,
         json = true,
         takesLong = true,

@@ -11,6 +11,7 @@ import io.culver.mailbox.round.Round;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.Release;
 import io.culver.node.feature.hold.store.HoldSites;
 import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.feature.hold.store.Matter;
@@ -112,8 +113,14 @@ public final class HoldTopic implements Topic {
 
     /** Earlier versions cannot read a list of administrators in which one has the right. */
     private void prepareForOfficer() {
-        sites().requireReady("The right holds");
+        requireObeyed("The right holds");
         store.positions().markHolds();
+    }
+
+    /** Also fails while a node does not answer: it could be too old, and would sweep held mail. */
+    void requireObeyed(String use) {
+        peers.require(Release.V0_5, use);
+        sites().requireReady(use);
     }
 
     public HoldStore store() {

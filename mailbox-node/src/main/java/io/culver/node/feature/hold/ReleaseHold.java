@@ -5,7 +5,6 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.feature.hold.NameChoice.Candidate;
 import io.culver.node.feature.hold.store.Countdown;
 import io.culver.node.feature.hold.store.HoldRequest;
@@ -29,7 +28,6 @@ import java.util.stream.Collectors;
 @Description(
         name = "hold release",
         right = Right.HOLDS,
-        needs = Release.V0_5,
         limitsItself = true,
         json = true,
         takesLong = true,

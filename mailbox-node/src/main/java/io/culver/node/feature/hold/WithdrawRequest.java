@@ -1,6 +1,5 @@
 package io.culver.node.feature.hold;
 
-import io.culver.model.Release;
 import io.culver.node.feature.hold.store.HoldRequest;
 import io.culver.node.feature.hold.store.Matter;
 import io.culver.node.feature.hold.store.MatterName;
@@ -17,7 +16,6 @@ import io.culver.node.frame.api.Right;
 @Description(
         name = "hold withdraw",
         right = Right.HOLDS,
-        needs = Release.V0_5,
         limitsItself = true,
         json = true,
         takesLong = true,

@@ -1,7 +1,6 @@
 package io.culver.node.feature.past;
 
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -15,7 +14,6 @@ import java.util.Optional;
         name = "account consent give",
         audit = "give-consent",
         right = Right.MAIL,
-        needs = Release.V0_2,
         users = true,
         text = {
             "Lets administrators see senders and subjects for a day. A consent that lasts is not prolonged.",

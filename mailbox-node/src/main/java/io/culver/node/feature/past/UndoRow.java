@@ -2,7 +2,6 @@ package io.culver.node.feature.past;
 
 import io.culver.model.EmailId;
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.node.feature.past.history.EmailSet;
 import io.culver.node.feature.past.timeline.Found;
 import io.culver.node.feature.past.timeline.Reading;
@@ -25,7 +24,6 @@ import java.util.function.Consumer;
         right = Right.MAIL,
         users = true,
         task = true,
-        needs = Release.V0_4,
         byLink = true,
         text = {
             "Takes back a row of the timeline, or some of its messages.",

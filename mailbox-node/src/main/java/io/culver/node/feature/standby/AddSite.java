@@ -1,6 +1,5 @@
 package io.culver.node.feature.standby;
 
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -16,7 +15,6 @@ import io.culver.node.frame.api.WrongUsage;
         name = "site add",
         audit = "add-site",
         right = Right.SYSTEM,
-        needs = Release.V0_4,
         takesLong = true,
         atStandby = true,
         text = {

@@ -3,7 +3,6 @@ package io.culver.node.feature.standby;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
@@ -20,7 +19,6 @@ import java.util.List;
 @Description(
         name = "site demote",
         right = Right.SYSTEM,
-        needs = Release.V0_4,
         takesLong = true,
         atStandby = true,
         text = {

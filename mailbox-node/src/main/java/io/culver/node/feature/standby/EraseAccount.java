@@ -1,7 +1,6 @@
 package io.culver.node.feature.standby;
 
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.node.feature.standby.follower.SiteErasure;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
@@ -20,7 +19,6 @@ import java.util.Optional;
         audit = "erase-account",
         right = Right.SYSTEM,
         orRights = Right.ACCOUNTS,
-        needs = Release.V0_4,
         takesLong = true,
         atStandby = true,
         text = {

@@ -1,6 +1,5 @@
 package io.culver.node.feature.standby;
 
-import io.culver.model.Release;
 import io.culver.node.feature.standby.link.Invitation;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -15,7 +14,6 @@ import io.culver.node.frame.api.StoredFile;
         name = "site follow",
         audit = "follow-site",
         right = Right.SYSTEM,
-        needs = Release.V0_4,
         takesLong = true,
         atStandby = true,
         text = {

@@ -1,6 +1,5 @@
 package io.culver.node.feature.standby;
 
-import io.culver.model.Release;
 import io.culver.node.feature.standby.follower.StandbyCommands;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -15,7 +14,6 @@ import io.culver.node.frame.api.WrongUsage;
         name = "site promote",
         audit = "promote-site",
         right = Right.SYSTEM,
-        needs = Release.V0_4,
         takesLong = true,
         atStandby = true,
         text = {

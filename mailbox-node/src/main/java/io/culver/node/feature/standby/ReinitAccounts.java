@@ -7,7 +7,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
-import io.culver.model.Release;
 import io.culver.node.feature.standby.follower.ReinitWalk;
 import io.culver.node.feature.standby.follower.StandbyCommands;
 import io.culver.node.feature.standby.follower.StandbyNode;
@@ -38,7 +37,6 @@ import java.util.function.LongConsumer;
         name = "site reinit",
         audit = "reinit-accounts",
         right = Right.SYSTEM,
-        needs = Release.V0_4,
         reportsProgress = true,
         atStandby = true,
         text = {

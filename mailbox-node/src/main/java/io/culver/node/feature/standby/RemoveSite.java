@@ -1,6 +1,5 @@
 package io.culver.node.feature.standby;
 
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -13,7 +12,6 @@ import io.culver.node.frame.api.Right;
         name = "site remove",
         audit = "remove-site",
         right = Right.SYSTEM,
-        needs = Release.V0_4,
         takesLong = true,
         atStandby = true,
         text = "Removes the standby: it can fetch nothing more, and keeps what it has.")

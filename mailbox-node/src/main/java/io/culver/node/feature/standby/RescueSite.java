@@ -2,7 +2,6 @@ package io.culver.node.feature.standby;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.feature.standby.follower.FormerSites;
 import io.culver.node.feature.standby.follower.StandbyNode;
 import io.culver.node.feature.standby.link.FormerPrimary;
@@ -29,7 +28,6 @@ import java.util.function.Consumer;
         name = "site rescue",
         audit = "rescue-site",
         right = Right.SYSTEM,
-        needs = Release.V0_4,
         task = true,
         reportsProgress = true,
         atStandby = true,

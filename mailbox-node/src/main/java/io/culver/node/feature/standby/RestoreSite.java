@@ -2,7 +2,6 @@ package io.culver.node.feature.standby;
 
 import io.culver.mailbox.owner.KeptPast;
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.node.feature.past.RestoreMailboxes;
 import io.culver.node.feature.standby.follower.StandbyNode;
 import io.culver.node.feature.standby.link.SiteRole;
@@ -23,7 +22,6 @@ import java.util.stream.Collectors;
         name = "site restore",
         audit = "restore-site",
         right = Right.SYSTEM,
-        needs = Release.V0_4,
         task = true,
         reportsProgress = true,
         atStandby = true,

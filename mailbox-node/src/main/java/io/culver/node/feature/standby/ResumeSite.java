@@ -1,6 +1,5 @@
 package io.culver.node.feature.standby;
 
-import io.culver.model.Release;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -12,7 +11,6 @@ import io.culver.node.frame.api.Right;
         name = "site resume",
         audit = "resume-site",
         right = Right.SYSTEM,
-        needs = Release.V0_4,
         takesLong = true,
         atStandby = true,
         text = "Lets a paused standby fetch again.")

@@ -6,7 +6,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -160,11 +159,6 @@ public record ImportMail(
                 none,
                 false,
                 false);
-    }
-
-    @Override
-    public Release needs() {
-        return keepUids ? Release.V0_3 : Release.V0_1;
     }
 
     /** Of a file or of a server, without further options. */

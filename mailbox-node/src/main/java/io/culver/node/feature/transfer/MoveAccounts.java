@@ -4,7 +4,6 @@ import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.admin.upkeep.ChosenAccounts;
 import io.culver.node.admin.upkeep.Handled;
@@ -39,7 +38,6 @@ import java.util.regex.Pattern;
 @Description(
         name = "account move",
         right = Right.SYSTEM,
-        needs = Release.V0_2,
         task = true,
         text = {
             "Moves accounts with everything they have to another running Culver.",

@@ -57,8 +57,7 @@ public final class StoredSources implements SourceRecords {
                 new SlicedTable<>(
                         TransferSections.SOURCES,
                         TransferSections.EARLIER_SOURCES,
-                        it -> new Table<>(registry, it, Row.class, secrets, _ -> true),
-                        secrets.peers()),
+                        it -> new Table<>(registry, it, Row.class, secrets, _ -> true)),
                 SourceFiles.in(data),
                 new SourcePasswords(secrets),
                 directory,

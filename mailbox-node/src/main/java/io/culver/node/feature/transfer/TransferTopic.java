@@ -141,8 +141,7 @@ public record TransferTopic(
         Intents intents = here.users().intents();
         intents.finishBy(Intent.Kind.ARRIVAL, new ArrivalEnds(here)::finish);
         // An earlier node may be writing the account again, without a claim.
-        intents.postpone(
-                it -> it == Intent.Kind.ARRIVAL && node.peers().before(Release.V0_6).isPresent());
+        intents.postpone(it -> it == Intent.Kind.ARRIVAL && !node.peers().allRun(Release.V0_6));
         return List.of(
                 new FollowingGrpcService(
                         names, followed, mail.identifiers(), new SourcePasswords(core.secrets())),

@@ -3,7 +3,6 @@ package io.culver.node.feature.transfer;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Continuation;
@@ -27,7 +26,6 @@ import java.util.function.LongConsumer;
         name = "account unpack",
         audit = "unpack-account",
         right = Right.SYSTEM,
-        needs = Release.V0_4,
         task = true,
         text = {
             "Restores an account from a file that pack has written, here or elsewhere.",

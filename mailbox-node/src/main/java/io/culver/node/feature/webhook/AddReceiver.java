@@ -1,7 +1,6 @@
 package io.culver.node.feature.webhook;
 
 import io.culver.model.DomainName;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.feature.webhook.domain.EventKind;
 import io.culver.node.feature.webhook.domain.EventReceiver;
@@ -25,7 +24,6 @@ import java.util.Set;
 @Description(
         name = "receiver add",
         right = Right.CONTENT,
-        needs = Release.V0_3,
         task = true,
         takesLong = true,
         text = {
@@ -86,11 +84,6 @@ public record AddReceiver(
     @Override
     public boolean isTask() {
         return background;
-    }
-
-    @Override
-    public Release needs() {
-        return background || EventKind.needJournal(kinds) ? Release.V0_4 : Release.V0_3;
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.culver.node.feature.webhook;
 
 import io.culver.model.DomainName;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.node.feature.webhook.feed.Receivers;
@@ -19,7 +18,6 @@ import java.util.Optional;
 @Description(
         name = "receiver renew",
         right = Right.CONTENT,
-        needs = Release.V0_4,
         takesLong = true,
         text = {
             "Gives a webhook a new secret. For one day, calls are signed with the former one, too.",

@@ -7,7 +7,6 @@ import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.MailboxService;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
@@ -40,7 +39,6 @@ public record AccessTopic(
         Optional<CodeFlow> codeFlow,
         ConsoleConfig config,
         WebhookTopic events,
-        Peers peers,
         StoreCopy copy,
         Clock clock)
         implements Topic {
@@ -122,7 +120,6 @@ public record AccessTopic(
                         accounts.authenticator().codeFlow(),
                         config,
                         events,
-                        core.node().peers(),
                         core.copy(),
                         clock);
         topic.hookInto(accounts);

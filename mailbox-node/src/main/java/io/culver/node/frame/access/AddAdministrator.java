@@ -5,7 +5,6 @@ import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.Network;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
@@ -109,26 +108,12 @@ public record AddAdministrator(
     }
 
     @Override
-    public Release needs() {
-        if (rights.contains(Right.HOLDS)) {
-            return Release.V0_5;
-        }
-        if (!rights.isEmpty() || !networks.isEmpty()) {
-            return Release.V0_4;
-        }
-        return domains.isEmpty() ? Release.V0_1 : Release.V0_3;
-    }
-
-    @Override
     public Audit audit() {
         return Audit.of("add-administrator").withAccount(name);
     }
 
     @Override
     public Added run(Call<AccessTopic> on) {
-        if (isWithoutContent()) {
-            on.topic().peers().require(Release.V0_4, "A read-only administrator without --content");
-        }
         Optional<AccountId> account = on.directory().find(name).map(DirectoryEntry::account);
         Chain maker = on.topic().callers().chainOf(on.caller());
         return new Added(

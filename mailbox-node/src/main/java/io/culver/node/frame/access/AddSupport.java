@@ -5,7 +5,6 @@ import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
@@ -19,7 +18,6 @@ import java.util.Set;
 @Description(
         name = "support add",
         right = Right.ACCOUNTS,
-        needs = Release.V0_3,
         givesNoAccess = true,
         text = {
             "Lets the user of an account help the users of a domain in the console.",

@@ -44,7 +44,11 @@ public final class Administrators {
         this.registry = registry;
         this.index =
                 new ListIndex(
-                        "administrator-index", Release.V0_4, registry, peers, this::fillIndex);
+                        "administrator-index",
+                        Release.OLDEST_NEIGHBOUR,
+                        registry,
+                        peers,
+                        this::fillIndex);
         this.rows = new Table<>(registry, AccessSections.ADMINISTRATORS.at(), Administrator.class);
         this.links = new Table<>(registry, AccessSections.LINKED_ACCOUNTS.at(), Link.class);
         this.clock = clock;

@@ -1,7 +1,6 @@
 package io.culver.node.frame.access;
 
 import io.culver.accounts.source.oidc.CodeFlow;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -17,7 +16,6 @@ import java.util.Optional;
         audit = "begin-single-sign-on",
         right = Right.LOGIN,
         reads = true,
-        needs = Release.V0_4,
         isForConsole = true,
         text = "Returns where a browser logs in at the OpenID provider.")
 public record BeginSingleSignOn(

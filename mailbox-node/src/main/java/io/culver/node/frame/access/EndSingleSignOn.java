@@ -2,7 +2,6 @@ package io.culver.node.frame.access;
 
 import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.model.login.Identity;
 import io.culver.model.login.SignOnRefusal;
@@ -27,7 +26,6 @@ import java.util.regex.Pattern;
         name = "console sso-end",
         audit = "log-in-by-single-sign-on",
         right = Right.LOGIN,
-        needs = Release.V0_4,
         isForConsole = true,
         text = "Logs in to the console with what the OpenID provider has returned.")
 public record EndSingleSignOn(

@@ -4,7 +4,6 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -24,7 +23,6 @@ import java.time.temporal.ChronoUnit;
         name = "account login-link",
         audit = "make-login-link",
         right = Right.LINKS,
-        needs = Release.V0_4,
         text = {
             "Makes a link that logs the user in to the console: once, and within five minutes.",
             "It replaces the account's earlier link, gives no lasting access and no rights of an administrator, and shows in the user's history."

@@ -28,10 +28,10 @@ public @interface Description {
     String[] text();
 
     /**
-     * The oldest release that understands what it changes. It is refused while a mailbox node of an
-     * earlier one runs. See {@link Operation#needs}.
+     * The first release that understands it. It is refused until all mailbox nodes have reported
+     * that one. The default asks no node.
      */
-    Release needs() default Release.V0_1;
+    Release needs() default Release.V0_5;
 
     /** Whether it changes nothing. Then it is a GET, and read-only administrators may call it. */
     boolean reads() default false;

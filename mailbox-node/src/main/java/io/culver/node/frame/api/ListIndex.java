@@ -8,7 +8,6 @@ import io.culver.mailbox.store.CoreSections;
 import io.culver.model.Octets;
 import io.culver.model.Release;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -28,7 +27,7 @@ public final class ListIndex {
     /**
      * Reads nothing yet.
      *
-     * @param since the first release that writes the index
+     * @param since a release from which on all write the index
      * @param filling adds what the index lacks, and calls its argument between steps
      */
     public ListIndex(
@@ -47,7 +46,7 @@ public final class ListIndex {
 
     /** If not, callers read the whole list. */
     public boolean isComplete() {
-        return peers.before(since).isEmpty() && isMarked();
+        return peers.allRun(since) && isMarked();
     }
 
     private boolean isMarked() {
@@ -59,13 +58,12 @@ public final class ListIndex {
     }
 
     private void pass(Pass pass) {
-        Optional<Peers.Node> earlier = peers.before(since);
-        if (earlier.flatMap(Peers.Node::release).isPresent()) {
+        if (peers.hasNodeBefore(since)) {
             isFilled = false;
             if (isMarked()) {
                 var _ = registry.delete(complete);
             }
-        } else if (!isFilled && earlier.isEmpty() && pass.leads()) {
+        } else if (!isFilled && peers.allRun(since) && pass.leads()) {
             filling.accept(pass::giveWay);
             isFilled = isMarked() || registry.add(complete);
         }

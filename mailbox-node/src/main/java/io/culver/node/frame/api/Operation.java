@@ -2,7 +2,6 @@ package io.culver.node.frame.api;
 
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -44,11 +43,6 @@ public interface Operation<T extends Topic, R extends Record> {
 
     /** Refuses before a task is queued, as far as that is cheap. {@link #run} checks again. */
     default void checkEarly(Call<T> on) {}
-
-    /** As {@link Description#needs}, for an operation in which that depends on the arguments. */
-    default Release needs() {
-        return OperationType.of(this).description().needs();
-    }
 
     /**
      * Whether this call deletes mail or history before its retention ends. In the week after a

@@ -3,6 +3,7 @@ package io.culver.node.frame.api;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.mailbox.peer.Peers;
+import io.culver.model.Release;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,7 +71,13 @@ public final class OperationDispatcher {
 
     private void requireRunnable(Operation<?, ?> operation, Caller caller) {
         checks.accept(operation, caller);
-        peers.require(operation.needs(), "'" + OperationType.of(operation).name() + "'");
+        Description it = OperationType.of(operation).description();
+        String use = "'" + it.name() + "'";
+        if (Release.OLDEST_NEIGHBOUR.isBefore(it.needs())) {
+            peers.require(it.needs(), use);
+        } else if (!it.reads() && it.right() != Right.LOGIN) {
+            peers.requireNoneTooOld(use);
+        }
     }
 
     @SuppressWarnings("unchecked") // add takes only the topic that its operations declare

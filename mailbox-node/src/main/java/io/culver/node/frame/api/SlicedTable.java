@@ -1,8 +1,6 @@
 package io.culver.node.frame.api;
 
 import io.culver.accounts.store.DirectorySlice;
-import io.culver.mailbox.peer.Peers;
-import io.culver.model.Release;
 import io.culver.storage.catalogue.Section;
 import io.culver.storage.catalogue.SectionName;
 import java.util.Map;
@@ -12,12 +10,12 @@ import java.util.stream.Stream;
 
 /**
  * A table whose rows come and go, in 1,024 sections. Version 0.3 has all rows in one section, which
- * is still read, and is written while such a node runs.
+ * is still read, and keeps the rows that it has.
  *
  * @param tables opens a section
  */
 public record SlicedTable<T extends Record>(
-        Section sliced, Section earlier, Function<SectionName, Table<T>> tables, Peers peers) {
+        Section sliced, Section earlier, Function<SectionName, Table<T>> tables) {
     public Table<T> slice(DirectorySlice slice) {
         return tables.apply(sliced.at(slice.index()));
     }
@@ -46,7 +44,7 @@ public record SlicedTable<T extends Record>(
     }
 
     public void put(String name, T value) {
-        boolean isSliced = peers.before(Release.V0_4).isEmpty() && unsliced().find(name).isEmpty();
+        boolean isSliced = unsliced().find(name).isEmpty();
         var _ = (isSliced ? sliceOf(name) : unsliced()).update(name, _ -> Optional.of(value));
     }
 

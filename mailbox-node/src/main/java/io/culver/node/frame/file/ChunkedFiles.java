@@ -4,7 +4,6 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
@@ -70,14 +69,12 @@ public final class ChunkedFiles implements StoredFiles {
     private final Clock clock;
     private final RandomGenerator random;
 
-    ChunkedFiles(
-            Registry registry, Peers peers, BlobStore blobs, Clock clock, RandomGenerator random) {
+    ChunkedFiles(Registry registry, BlobStore blobs, Clock clock, RandomGenerator random) {
         this.rows =
                 new SlicedTable<>(
                         FileSections.FILES,
                         FileSections.EARLIER_FILES,
-                        it -> new Table<>(registry, it, Row.class),
-                        peers);
+                        it -> new Table<>(registry, it, Row.class));
         this.registry = registry;
         this.blobs = blobs;
         this.clock = clock;

@@ -21,7 +21,6 @@ public record FileTopic(ChunkedFiles files) implements Topic {
         return new FileTopic(
                 new ChunkedFiles(
                         core.accounts().store().registry(),
-                        core.node().peers(),
                         core.mail().store().blobs().uncached(),
                         core.node().clock(),
                         core.node().random()));

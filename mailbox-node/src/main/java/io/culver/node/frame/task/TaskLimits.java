@@ -12,7 +12,7 @@ final class TaskLimits {
 
     static final int OPEN_OF_USER = 5;
 
-    /** Those of all users in the common queue, which they use while a node of 0.3 runs. */
+    /** Those of all users in the common queue: their imports and exports. */
     static final int OPEN_OF_ALL_USERS = OPEN / 2;
 
     /** Accounts with waiting tasks from which a node starts no more for users. */

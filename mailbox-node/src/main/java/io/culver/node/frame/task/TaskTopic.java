@@ -62,7 +62,7 @@ public record TaskTopic(
         environment.events().askAboutTasks(it -> rows.find(it).flatMap(TaskEnds::end));
         var heartbeats = new Heartbeats(store.registry(), data, node.clock(), node.random());
         var runner = new TaskRunner(rows, ends, heartbeats, environment);
-        var tasks = new Tasks(rows, ends, runner, node.peers());
+        var tasks = new Tasks(rows, ends, runner);
         Accounts accounts = core.accounts().accounts();
         accounts.onAccessChange((account, change) -> {
             if (change == AccessChange.DELETED) {

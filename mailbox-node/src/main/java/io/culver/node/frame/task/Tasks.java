@@ -1,10 +1,8 @@
 package io.culver.node.frame.task;
 
-import io.culver.mailbox.peer.Peers;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Field;
@@ -35,13 +33,11 @@ final class Tasks {
     private final TaskRows rows;
     private final TaskEnds ends;
     private final TaskRunner runner;
-    private final Peers peers;
 
     /** The number of calls that wait, by the key of their caller. */
     private final Map<String, Integer> waits = new ConcurrentHashMap<>();
 
-    Tasks(TaskRows rows, TaskEnds ends, TaskRunner runner, Peers peers) {
-        this.peers = peers;
+    Tasks(TaskRows rows, TaskEnds ends, TaskRunner runner) {
         this.rows = rows;
         this.ends = ends;
         this.runner = runner;
@@ -97,9 +93,7 @@ final class Tasks {
     }
 
     private boolean waitsWithAccount(Operation<?, ?> operation, Caller caller) {
-        return !caller.isAdministrator()
-                && !isBulk(operation)
-                && peers.before(Release.V0_4).isEmpty();
+        return !caller.isAdministrator() && !isBulk(operation);
     }
 
     private TaskRow startInCommon(TaskQueue.Request request, TaskRow.Work work) {

@@ -17,10 +17,10 @@ import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
 import io.culver.model.Octets;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
-import io.culver.model.Release;
 import io.culver.node.admin.account.ChangeAlias;
 import io.culver.node.admin.account.DeleteAccount;
 import io.culver.node.admin.account.RenameAccount;
@@ -158,10 +158,16 @@ class AddHoldTest extends MatterRig {
     }
 
     @Test
-    void waitsForAnOldNodeAndWarnsOfAnAbsentOne() {
-        others = List.of(new Peers.Node("old", Optional.of(Release.V0_4), Optional.empty(), false));
+    void waitsForAnOldOrSilentNodeAndWarnsOfAnAbsentOne() {
+        tooOld = Optional.of("old");
         refuses(CANNOT, "node old", () -> hold("order", ADA));
         refuses(CANNOT, "node old", () -> officer("counsel"));
+
+        tooOld = Optional.empty();
+        others = List.of(new Peers.Node("silent", Optional.empty(), false));
+        refuses(MailError.UNAVAILABLE, "node silent", () -> hold("order", ADA));
+        refuses(MailError.UNAVAILABLE, "node silent", () -> officer("counsel"));
+
         others = List.of();
         assertEquals(List.of(), run(AddHold.of("order", ADA)).warnings());
         areAllReady = false;

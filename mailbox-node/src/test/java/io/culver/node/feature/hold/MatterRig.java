@@ -79,6 +79,7 @@ abstract class MatterRig {
     final Store store = MemoryStore.open();
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     volatile Hook hook = Hook.NONE;
+    volatile Optional<String> tooOld = Optional.empty();
     volatile List<Peers.Node> others = List.of();
     volatile boolean areAllReady = true;
     MailboxNode node;
@@ -131,6 +132,11 @@ abstract class MatterRig {
     }
 
     private final class OtherNodes implements Peers {
+        @Override
+        public Optional<String> tooOld() {
+            return tooOld;
+        }
+
         @Override
         public boolean belongsElsewhere(AccountId account) {
             return false;

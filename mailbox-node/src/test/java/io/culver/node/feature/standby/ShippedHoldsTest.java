@@ -17,7 +17,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.model.Release;
 import io.culver.node.feature.hold.ReleaseHold;
 import io.culver.node.feature.hold.ShowHold;
 import io.culver.node.feature.hold.store.MatterName;
@@ -215,8 +214,7 @@ class ShippedHoldsTest {
     void holdsAndOfficersWaitForAllNodesOfTheStandby() {
         pair.join();
         assertRefused("until the standby reports", () -> pair.primary.hold("ada"));
-        standby().nodes =
-                List.of(new Peers.Node("old", Optional.of(Release.V0_4), Optional.empty(), true));
+        standby().nodes = List.of(new Peers.Node("silent", Optional.empty(), true));
         pair.settle();
         assertRefused("until the standby reports", () -> pair.primary.hold("ada"));
         assertRefused(
@@ -229,12 +227,9 @@ class ShippedHoldsTest {
     }
 
     @Test
-    void anEarlierStandbyNeitherFollowsNorJoinsAPrimaryWithHolds() {
+    void aStandbyThatIsTooOldCannotJoin() {
         standby().release = 0;
-        pair.join();
-        pair.settle();
-        primary().raw.positions().markHolds();
-        assertRefused("upgrade the standby", standby()::pass);
+
         assertRefused("upgrade the standby", pair::join);
     }
 

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.BlobId;
@@ -37,7 +36,7 @@ class ChunkedFilesTest {
     private final Registry registry = store.accounts().registry();
     private final ManualClock clock = new ManualClock();
     private final ChunkedFiles files =
-            new ChunkedFiles(registry, Peers.NONE, store.blobs(), clock, new SplittableRandom(1));
+            new ChunkedFiles(registry, store.blobs(), clock, new SplittableRandom(1));
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, FileLimits.CHUNK_OCTETS, 65 * FileLimits.CHUNK_OCTETS + 1})

@@ -1,6 +1,5 @@
 package io.culver.node.feature.hold.evidence;
 
-import io.culver.model.Release;
 import io.culver.node.feature.hold.store.HoldRequest.Purpose;
 import io.culver.node.feature.hold.store.MatterName;
 import io.culver.node.frame.api.Argument;
@@ -19,7 +18,6 @@ import java.util.function.Consumer;
 @Description(
         name = "hold search",
         right = Right.HOLDS,
-        needs = Release.V0_5,
         limitsItself = true,
         task = true,
         makesFile = true,

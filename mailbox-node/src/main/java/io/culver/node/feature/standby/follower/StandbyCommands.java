@@ -5,7 +5,6 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.feature.standby.link.FormerPrimary;
 import io.culver.node.feature.standby.link.Invitation;
 import io.culver.node.feature.standby.link.LinkFailure;
@@ -232,7 +231,6 @@ public record StandbyCommands(StandbyNode node) {
             requireNoSuccessor();
         }
         if (before.role() == SiteRole.PAUSED) {
-            node.core().node().peers().require(Release.V0_5, "The promotion of a paused standby");
             node.here().suspension().begin();
         }
         node.here().formers().note();
@@ -244,9 +242,8 @@ public record StandbyCommands(StandbyNode node) {
                         node.now(),
                         node.rows().completeness().time().filter(_ -> before.role().isStandby()),
                         renews ? Site.Numbers.RENEWING : Site.Numbers.SKIPPING);
-        if (node.core().node().peers().before(Release.V0_5).isEmpty()) {
-            node.here().later().begin(before.term() + 1);
-        }
+
+        node.here().later().begin(before.term() + 1);
         new LostEvents(node.here().plainAccounts().registry(), node.core().node().clock()).record();
         return site().update(site -> inNextTerm(site, before.role()).with(promotion));
     }

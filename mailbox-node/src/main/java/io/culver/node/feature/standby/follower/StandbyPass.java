@@ -155,7 +155,7 @@ public final class StandbyPass {
         Map<Integer, String> seen =
                 parts.stream().collect(Collectors.toMap(it -> it, changes.passes()::get));
         Duration ahead = Duration.between(timeOf(changes), begun);
-        boolean obeysHolds = node.core().node().peers().before(Release.V0_5).isEmpty();
+        boolean obeysHolds = node.core().node().peers().allRun(Release.V0_5);
         int from = 0;
         do {
             int to = Math.min(stored.size(), from + SiteLimits.PER_CALL);

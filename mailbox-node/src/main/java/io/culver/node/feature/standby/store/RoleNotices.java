@@ -57,7 +57,7 @@ public final class RoleNotices {
 
     /** False in any doubt. Nodes before 0.6 give no notices. */
     boolean isLast(long number) {
-        return peers.before(Release.V0_6).isEmpty() && tryReading().equals(Optional.of(number));
+        return peers.allRun(Release.V0_6) && tryReading().equals(Optional.of(number));
     }
 
     private Optional<Long> tryReading() {

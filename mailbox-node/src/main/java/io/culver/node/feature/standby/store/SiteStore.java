@@ -44,8 +44,7 @@ public final class SiteStore {
         AccountStore accounts = plain.accounts();
         rows =
                 new SiteRows(
-                        accounts.registry(),
-                        new StoredSecrets(config.accounts().credentialKeys(), node.peers()));
+                        accounts.registry(), new StoredSecrets(config.accounts().credentialKeys()));
         boolean isOnlyNode =
                 node.peers().equals(Peers.NONE)
                         && plain.layout().get().kind() != StoreLayout.Kind.CASSANDRA;

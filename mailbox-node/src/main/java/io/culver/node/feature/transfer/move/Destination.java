@@ -11,7 +11,6 @@ import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.AccountLives;
 import io.culver.model.AccountId;
 import io.culver.model.EntryId;
-import io.culver.model.Lives;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -35,17 +34,13 @@ public record Destination(
         Clock clock,
         RandomGenerator random) {
     /**
-     * Fails with {@code ALREADY_EXISTS} if the account is here or a name is taken; as {@link
-     * AccountLives#requireKnownEverywhere} if it is to begin a life. Changes nothing.
+     * Fails with {@code ALREADY_EXISTS} if the account is here or a name is taken. Changes nothing.
      *
      * @return the last entry of the account as it was deleted here, while it can be undeleted
      */
     Optional<EntryId> check(AccountPart.Beginning beginning) {
         AccountId id = beginning.account();
         beginning.names().forEach(it -> requireFree(it, id));
-        if (beginning.terms().mayBeOutdated()) {
-            lives.requireKnownEverywhere("Unpacking an account");
-        }
         Optional<Head> earlier = store.accountLog().head(id);
         Optional<Deletion> deletion = accounts.directory().findDeletion(id);
         boolean isLive =
@@ -88,9 +83,6 @@ public record Destination(
             var _ = CarriedHolds.decode(end.holds().get());
         }
         entry.names().forEach(it -> requireFree(it, entry.account()));
-        if (!state.lives().equals(Lives.FIRST)) {
-            lives.requireKnownEverywhere("An account that was restored or resynchronized");
-        }
         accounts.directory().requireRoom(entry.login(), state.quotaSettings());
     }
 

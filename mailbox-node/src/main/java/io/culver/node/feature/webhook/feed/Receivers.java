@@ -14,7 +14,6 @@ import io.culver.model.DomainName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.feature.webhook.domain.AccountPositions;
 import io.culver.node.feature.webhook.domain.AccountShare;
@@ -84,15 +83,7 @@ public final class Receivers {
         Instant now = node.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         var receiver =
                 new EventReceiver(
-                        name,
-                        newNumber(others),
-                        kinds,
-                        address,
-                        newKey(),
-                        now,
-                        false,
-                        owner,
-                        mayShare());
+                        name, newNumber(others), kinds, address, newKey(), now, false, owner, true);
         if (!stored.add(receiver)) {
             throw taken();
         }
@@ -104,10 +95,6 @@ public final class Receivers {
         var key = new byte[KEY_OCTETS];
         node.random().nextBytes(key);
         return Secret.of(key);
-    }
-
-    private boolean mayShare() {
-        return node.peers().before(Release.V0_4).isEmpty();
     }
 
     /** The receivers that count for the bounds of this one. */
@@ -129,12 +116,6 @@ public final class Receivers {
                             .formatted(
                                     EventLimits.RECEIVERS_OF_A_DOMAIN,
                                     name.domain().isPresent() ? "a domain" : "all domains"));
-        }
-        if (!mayShare() && all.size() >= EventLimits.RECEIVERS) {
-            throw new MailException(
-                    MailError.LIMIT,
-                    "There can be %s receivers in all while a node of version 0.3 runs"
-                            .formatted(EventLimits.RECEIVERS));
         }
     }
 

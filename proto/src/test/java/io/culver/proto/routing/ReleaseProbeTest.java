@@ -1,0 +1,158 @@
+package io.culver.proto.routing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.ExpandGroupRequest;
+import io.culver.proto.mailbox.v1.ExpandGroupResponse;
+import io.culver.proto.mailbox.v1.LeaveRequest;
+import io.culver.proto.mailbox.v1.LeaveResponse;
+import io.culver.proto.mailbox.v1.NodeWeight;
+import io.culver.proto.mailbox.v1.SweepingGrpc;
+import io.culver.proto.mailbox.v1.TakesSlicesRequest;
+import io.culver.proto.mailbox.v1.TakesSlicesResponse;
+import io.culver.proto.mailbox.v1.WeightsGrpc;
+import io.culver.proto.model.v1.ModelProto;
+import io.grpc.BindableService;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A mailbox node that is too old gets no calls. {@code TooOldNodeIT} tries the real releases. */
+class ReleaseProbeTest {
+    private final String node = "a-" + UUID.randomUUID();
+    private final TestNodes nodes = new TestNodes();
+    private final Semaphore changes = new Semaphore(0);
+
+    @AfterEach
+    void stop() {
+        nodes.close();
+    }
+
+    private Ring connect(String role) {
+        Ring ring = nodes.to(builder -> introduced(Nodes.weightedRing(builder), role), node).ring();
+        ring.listen(changes::release);
+        ring.listenToWeights(changes::release);
+        return ring;
+    }
+
+    private static Ring introduced(Ring ring, String role) {
+        ring.introduce(new Introduction(role, "caller", "1"));
+        return ring;
+    }
+
+    private Optional<String> tooOldFor(String role) {
+        Ring ring = connect(role);
+        ring.awaitFirstAnswers(Duration.ofMinutes(1));
+        assertEquals(ring.tooOld().isPresent() ? Set.of() : Set.of(node), ring.ready());
+        return ring.tooOld();
+    }
+
+    private void await(Ring ring, Map<String, Weight> weights) throws InterruptedException {
+        while (!ring.routes().weights().equals(weights)) {
+            assertTrue(changes.tryAcquire(1, TimeUnit.MINUTES), "still " + ring.routes());
+        }
+    }
+
+    private static BindableService recent() {
+        return TestNodes.weights(
+                out -> out.onNext(NodeWeight.newBuilder().setPercent(100).build()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mailbox", "search", "lmtp", "frontend-imap", "frontend-http"})
+    void eachRoleRecognizesANodeWithoutTheMethods(String role) throws IOException {
+        nodes.start(node);
+
+        assertEquals(Optional.of(node), tooOldFor(role));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "0.4.0, true", "0.5.0, false"})
+    void aMailboxNodeReadsTheVersion(String version, boolean isTooOld) throws IOException {
+        var report =
+                TakesSlicesResponse.newBuilder()
+                        .setVersion(ModelProto.Version.newBuilder().setNumber(version))
+                        .build();
+        nodes.start(
+                node,
+                new SweepingGrpc.SweepingImplBase() {
+                    @Override
+                    public void takesSlices(
+                            TakesSlicesRequest request, StreamObserver<TakesSlicesResponse> out) {
+                        out.onNext(report);
+                        out.onCompleted();
+                    }
+                });
+
+        assertEquals(isTooOld, tooOldFor("mailbox").isPresent());
+    }
+
+    @Test
+    void aRefusalShowsThatTheNodeHasTheMethod() throws IOException {
+        nodes.start(
+                node,
+                new DirectoryGrpc.DirectoryImplBase() {
+                    @Override
+                    public void expandGroup(
+                            ExpandGroupRequest request, StreamObserver<ExpandGroupResponse> out) {
+                        out.onError(Status.PERMISSION_DENIED.asException());
+                    }
+                });
+
+        assertEquals(Optional.empty(), tooOldFor("frontend-imap"));
+    }
+
+    @Test
+    void aSilentNodeIsJudgedWhenItAnswers() throws IOException, InterruptedException {
+        BlockingQueue<StreamObserver<LeaveResponse>> calls = new LinkedBlockingQueue<>();
+        nodes.start(
+                node,
+                new WeightsGrpc.WeightsImplBase() {
+                    @Override
+                    public void leave(LeaveRequest request, StreamObserver<LeaveResponse> out) {
+                        calls.add(out);
+                    }
+                });
+        Ring ring = connect("lmtp");
+        StreamObserver<LeaveResponse> unanswered = calls.take();
+        await(ring, Map.of(node, Weight.NONE));
+
+        ring.awaitFirstAnswers(Duration.ZERO);
+        assertEquals(Optional.empty(), ring.tooOld());
+
+        unanswered.onError(Status.UNIMPLEMENTED.asException());
+        await(ring, Map.of());
+        assertEquals(Optional.of(node), ring.tooOld());
+    }
+
+    @Test
+    void theNodeGetsCallsOnceItIsUpgraded() throws IOException, InterruptedException {
+        nodes.start(node);
+        Ring ring = connect("lmtp");
+        ring.awaitFirstAnswers(Duration.ofMinutes(1));
+        assertEquals(Optional.of(node), ring.tooOld());
+
+        nodes.stop(node);
+        nodes.start(node, recent());
+        nodes.reconnect();
+
+        await(ring, Map.of(node, Weight.FULL));
+        assertEquals(Optional.empty(), ring.tooOld());
+    }
+}
