@@ -1,7 +1,6 @@
 package io.culver.imap;
 
 import io.culver.imap.admission.AdmissionControl;
-import io.culver.imap.admission.OwnThrottle;
 import io.culver.imap.base.HttpLogins;
 import io.culver.imap.base.ManageSieveLogin;
 import io.culver.imap.base.Pop3Login;
@@ -67,9 +66,7 @@ public final class ImapFrontend implements AutoCloseable {
         timer = Executors.newSingleThreadScheduledExecutor();
         Counter retries = meters.counter("imap_call_retries_total");
         var backoff = new Backoff(Backoff::park, random, retries::increment);
-        store =
-                new GrpcMailStore(
-                        services, opIds, backoff, timer, new OwnThrottle(clock, random), meters);
+        store = new GrpcMailStore(services, opIds, backoff, timer, meters);
         var hits = new LimitHits(meters);
         var admission = new AdmissionControl(config.admission(), clock, hits);
         var grammar = Grammar.of(Extensions.all(config, store, admission, hits, clock, meters));

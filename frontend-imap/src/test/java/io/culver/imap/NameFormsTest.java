@@ -15,7 +15,6 @@ import io.culver.model.Octets;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.transcript.Transcripts;
-import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -126,7 +125,7 @@ class NameFormsTest {
     }
 
     @Test
-    void atAnEarlierNodeALoginCostsOneMoreCallAndFailsWithoutItsResponse() {
+    void withoutTheFormInItsResponseALoginCostsOneMoreCallAndFailsWithoutItsResponse() {
         try (var host = new CulverHost(NameForm.STANDARD)) {
             host.node().calls().actAsEarlierVersion(true);
             var _ = newUser(host, Optional.of(COURIER));
@@ -153,17 +152,6 @@ class NameFormsTest {
         String status = connect(standard).login(standard.login(), CulverHost.PASSWORD).status();
 
         assertTrue(status.startsWith("NO [UNAVAILABLE]"), status);
-    }
-
-    @Test
-    void aNodeWithoutAnnotationsLeavesTheSetting() {
-        try (var host = new CulverHost(COURIER)) {
-            host.node().calls().actAsEarlierVersion(true);
-            host.node().refuse(MailboxesGrpc.getMetadataMethod(), Status.UNIMPLEMENTED);
-            assertEquals(
-                    "* LIST (\\Noselect) \".\" \"\"\n",
-                    lines(newUser(host, Optional.empty()), "LIST \"\" \"\""));
-        }
     }
 
     @Test

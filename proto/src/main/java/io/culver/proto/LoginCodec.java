@@ -96,19 +96,12 @@ public final class LoginCodec {
                 .build();
     }
 
-    /**
-     * Decodes who has logged in.
-     *
-     * @param login the name in the request: nodes of version 0.1 return none
-     */
-    public static Identity decode(AuthenticateResponse message, String login) {
+    /** Decodes who has logged in. */
+    public static Identity decode(AuthenticateResponse message) {
         return new Identity(
                         IdCodec.accountId(message.getAccountId()),
-                        NameCodec.loginName(
-                                message.getUser().isEmpty() ? login : message.getUser()),
-                        message.getCredential().isEmpty()
-                                ? Identity.PASSWORD
-                                : message.getCredential())
+                        NameCodec.loginName(message.getUser()),
+                        message.getCredential())
                 .withReadOnly(message.getReadOnly())
                 .withServerProof(OctetsCodec.decode(message.getServerProof()));
     }

@@ -4,30 +4,31 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
-import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.model.login.Credential;
-import io.culver.model.login.Identity;
 import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.proto.mailbox.v1.AuthenticateRequest;
-import io.culver.proto.mailbox.v1.AuthenticateResponse;
+import io.culver.proto.mailbox.v1.LogInRequest;
+import io.culver.proto.mailbox.v1.ScramProof;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each kind of credential arrives as it was sent, and nodes of earlier versions are understood. */
+/**
+ * Each kind of credential arrives as it was sent, and front ends of earlier versions are
+ * understood.
+ */
 class LoginCodecTest {
     private static final LoginName ADA = new LoginName("ada");
     private static final LoginClient CLIENT =
@@ -42,6 +43,28 @@ class LoginCodecTest {
                 Credential.scram(ADA, "nonce", "n=ada,r=", Octets.copyOf(new byte[] {1, 2})));
     }
 
+    /** The request of a front end of 0.2. */
+    private static AuthenticateRequest asEarlierFrontEnd(LoginRequest login) {
+        LogInRequest now = LoginCodec.encode(login);
+        var message =
+                AuthenticateRequest.newBuilder()
+                        .setLogin(now.getLogin())
+                        .setActingFor(now.getActingFor())
+                        .setClient(now.getClient());
+        switch (now.getMethod()) {
+            case Credential.PASSWORD -> message.setPassword(now.getParts(0));
+            case Credential.TOKEN -> message.setToken(now.getParts(0));
+            case Credential.SCRAM ->
+                    message.setScram(
+                            ScramProof.newBuilder()
+                                    .setNonceBytes(now.getParts(0))
+                                    .setMessageBytes(now.getParts(1))
+                                    .setProof(now.getParts(2)));
+            default -> message.addAllCertificates(now.getPartsList());
+        }
+        return message.build();
+    }
+
     @ParameterizedTest
     @MethodSource("credentials")
     void decodesWhatItEncoded(Credential credential) {
@@ -50,8 +73,8 @@ class LoginCodecTest {
 
         var other = new LoginRequest(credential, Optional.of(new LoginName("grace")), CLIENT);
         assertEquals(other, LoginCodec.decode(LoginCodec.encode(other)));
-        assertEquals(own, AuthenticateCodec.decode(AuthenticateCodec.encode(own)));
-        assertEquals(other, AuthenticateCodec.decode(AuthenticateCodec.encode(other)));
+        assertEquals(own, AuthenticateCodec.decode(asEarlierFrontEnd(own)));
+        assertEquals(other, AuthenticateCodec.decode(asEarlierFrontEnd(other)));
 
         var throttled =
                 own.throttledAs(
@@ -64,30 +87,16 @@ class LoginCodecTest {
     }
 
     @Test
-    void carriesAnyMethodButNotToEarlierVersions() {
+    void carriesAnyMethod() {
         var credential =
                 new Credential("ticket", Optional.empty(), List.of(Secret.of("a"), Secret.of("")));
         var login = new LoginRequest(credential, Optional.empty(), CLIENT);
         assertEquals(login, LoginCodec.decode(LoginCodec.encode(login)));
 
-        var refusal = assertThrows(MailException.class, () -> AuthenticateCodec.encode(login));
-        assertEquals(MailError.AUTHENTICATION_FAILED, refusal.error());
-        assertEquals("Tickets are not accepted", refusal.getMessage());
-
         var nameless = LoginCodec.encode(login).toBuilder().clearMethod().build();
         assertEquals(
                 MailError.INVALID,
                 assertThrows(MailException.class, () -> LoginCodec.decode(nameless)).error());
-    }
-
-    @Test
-    void takesTheNameOfTheRequestFromEarlierVersions() {
-        var account = new AccountId(new UUID(1, 2));
-        var response =
-                AuthenticateResponse.newBuilder().setAccountId(IdCodec.encode(account)).build();
-
-        assertEquals(
-                new Identity(account, ADA, Identity.PASSWORD), LoginCodec.decode(response, "ada"));
     }
 
     @Test

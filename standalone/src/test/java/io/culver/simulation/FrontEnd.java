@@ -2,7 +2,6 @@ package io.culver.simulation;
 
 import io.culver.imap.admission.AdmissionConfig;
 import io.culver.imap.admission.AdmissionControl;
-import io.culver.imap.admission.OwnThrottle;
 import io.culver.imap.base.Imap4Rev1;
 import io.culver.imap.base.Imap4Rev2;
 import io.culver.imap.base.fetch.FetchItems;
@@ -67,14 +66,8 @@ public final class FrontEnd {
         var meters = new SimpleMeterRegistry();
         var hits = new LimitHits(meters);
         var backoff = new Backoff(scheduler::sleep, scheduler.random(), () -> {});
-        var store =
-                new GrpcMailStore(
-                        services,
-                        this::newOp,
-                        backoff,
-                        process.threads(),
-                        new OwnThrottle(scheduler.clock(), scheduler.random()),
-                        meters);
+        var store = new GrpcMailStore(services, this::newOp, backoff, process.threads(), meters);
+
         var admission = new AdmissionControl(AdmissionConfig.STANDARD, scheduler.clock(), hits);
         Grammar grammar =
                 Grammar.of(

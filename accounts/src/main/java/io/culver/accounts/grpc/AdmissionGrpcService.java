@@ -20,7 +20,7 @@ import io.grpc.stub.StreamObserver;
 
 /**
  * The gRPC service {@code culver.mailbox.v1.Admission}: the counts of this node, for other nodes
- * and for front ends that work with processes of version 0.2.
+ * and for front ends of version 0.2, and to end an attempt that has waited.
  */
 public final class AdmissionGrpcService extends AdmissionGrpc.AdmissionImplBase {
     private final Throttle throttle;

@@ -13,7 +13,6 @@ import io.culver.accounts.login.Authenticator;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.session.Grants;
 import io.culver.accounts.throttle.Throttle;
-import io.culver.accounts.throttle.ThrottlePeers.EarlierNodeException;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -110,13 +109,9 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
             return response.setAccepted(check(login));
         }
         LoginAttempt attempt = login.attempt().get();
-        try {
-            LoginDelay delay = hasWaited ? LoginDelay.NONE : throttle.begin(attempt);
-            if (!delay.isNone()) {
-                return response.setDelay(ThrottleCodec.encode(delay));
-            }
-        } catch (EarlierNodeException _) {
-            return response.setUseAdmission(true);
+        LoginDelay delay = hasWaited ? LoginDelay.NONE : throttle.begin(attempt);
+        if (!delay.isNone()) {
+            return response.setDelay(ThrottleCodec.encode(delay));
         }
         return response.setAccepted(
                 attempt.check(() -> check(login), outcome -> throttle.end(attempt, outcome)));

@@ -15,7 +15,6 @@ import io.culver.proto.mailbox.v1.ListHeldRequest;
 import io.culver.proto.mailbox.v1.ReleaseRequest;
 import io.culver.proto.routing.Nodes;
 import io.grpc.Channel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
@@ -66,8 +65,7 @@ public final class GrpcThrottlePeers implements ThrottlePeers {
             try {
                 return ThrottleCodec.decode(within(LOGIN_CALL).judgeAddress(request).getVerdict());
             } catch (StatusRuntimeException e) {
-                boolean isEarlier = e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
-                throw isEarlier ? new EarlierNodeException() : unavailable(e);
+                throw unavailable(e);
             }
         }
 

@@ -3,9 +3,6 @@ package io.culver.accounts.grpc;
 import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.login.Authenticator;
 import io.culver.accounts.throttle.Throttle;
-import io.culver.accounts.throttle.ThrottlePeers.EarlierNodeException;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginDelay;
@@ -44,19 +41,10 @@ public final class SubmissionGrpcService extends SubmissionGrpc.SubmissionImplBa
             return check(login);
         }
         LoginAttempt attempt = login.attempt().get();
-        LoginDelay delay = hasWaited ? LoginDelay.NONE : begin(attempt);
+        LoginDelay delay = hasWaited ? LoginDelay.NONE : throttle.begin(attempt);
         return delay.isNone()
                 ? attempt.check(() -> check(login), outcome -> throttle.end(attempt, outcome))
                 : SenderLogInResponse.newBuilder().setDelay(ThrottleCodec.encode(delay)).build();
-    }
-
-    private LoginDelay begin(LoginAttempt attempt) {
-        try {
-            return throttle.begin(attempt);
-        } catch (EarlierNodeException _) {
-            throw new MailException(
-                    MailError.UNAVAILABLE, "A mailbox node is of an earlier version");
-        }
     }
 
     private SenderLogInResponse check(LoginRequest login) {

@@ -37,12 +37,7 @@ public final class Throttle implements DelayedLogins.Register {
         Gauge.builder("culver_held_logins", this, it -> it.list().size()).register(meters);
     }
 
-    /**
-     * Begins an attempt, which must be ended unless it is rejected.
-     *
-     * @throws ThrottlePeers.EarlierNodeException if the address cannot be counted from here; the
-     *     attempt has not begun then
-     */
+    /** Begins an attempt, which must be ended unless it is rejected. */
     public LoginDelay begin(LoginAttempt attempt) {
         LoginDelay ofUser = users.begin(attempt);
         if (ofUser.isRejected() || ofUser.skipsAddress()) {

@@ -20,16 +20,8 @@ public interface ThrottlePeers {
                 }
             };
 
-    /**
-     * The node that counts for an address; empty if it is this one. Its delays may also fail with
-     * {@link EarlierNodeException}.
-     */
+    /** The node that counts for an address; empty if it is this one. */
     Optional<AddressCounts> ofAddress(String address);
 
     List<DelayedLogins.Register> all();
-
-    /** The node is of version 0.2 or earlier, and counts for front ends only. */
-    final class EarlierNodeException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-    }
 }

@@ -102,9 +102,8 @@ final class ChangeSubscriptions implements AutoCloseable, ChangeStream.Listener 
 
     /** Begins a login, as {@link GrantedLogins#begin}. */
     OpenLogin begin(GrantedLogin login, String session, Consumer<SessionEndReason> onEnd) {
-        if (login.hasGrant()) {
-            openForLogins();
-        }
+
+        openForLogins();
         return logins.begin(login, session, onEnd);
     }
 

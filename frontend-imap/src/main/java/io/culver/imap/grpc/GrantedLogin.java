@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 
 /**
  * One login and its current grant, which is sent with each of its calls; changes also describe the
- * client. Nodes of version 0.1 give no grants, and need none.
+ * client.
  */
 final class GrantedLogin implements ClientInterceptor {
     private final Identity identity;
@@ -90,10 +90,6 @@ final class GrantedLogin implements ClientInterceptor {
         }
     }
 
-    boolean hasGrant() {
-        return token.length > 0;
-    }
-
     ByteString token() {
         return ByteString.copyFrom(token);
     }
@@ -155,9 +151,8 @@ final class GrantedLogin implements ClientInterceptor {
         return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
             @Override
             public void start(Listener<R> listener, Metadata headers) {
-                if (hasGrant()) {
-                    headers.put(GrantHeader.KEY, token);
-                }
+
+                headers.put(GrantHeader.KEY, token);
                 if (OriginHeader.belongsTo(method)) {
                     var described = new Origin.Client(program, Optional.of(client.address()));
                     OriginHeader.put(described, headers);

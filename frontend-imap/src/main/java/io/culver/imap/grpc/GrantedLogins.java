@@ -47,15 +47,6 @@ final class GrantedLogins {
 
     private static final Logger log = LoggerFactory.getLogger(GrantedLogins.class);
 
-    private static final OpenLogin UNKNOWN =
-            new OpenLogin() {
-                @Override
-                public void identify(String program) {}
-
-                @Override
-                public void close() {}
-            };
-
     private final Nodes nodes;
     private final ScheduledExecutorService timer;
     private final Duration interval;
@@ -111,9 +102,6 @@ final class GrantedLogins {
      * @param onEnd called once if the service ends the login
      */
     OpenLogin begin(GrantedLogin login, String session, Consumer<SessionEndReason> onEnd) {
-        if (!login.hasGrant()) {
-            return UNKNOWN;
-        }
         login.begin(session, onEnd);
         login.reminded(nodeOf(login));
         long number = numbers.incrementAndGet();

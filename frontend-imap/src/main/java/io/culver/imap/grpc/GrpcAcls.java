@@ -9,7 +9,6 @@ import io.culver.proto.client.Calls;
 import io.culver.proto.mailbox.v1.AclRequest;
 import io.culver.proto.mailbox.v1.MyRightsRequest;
 import io.culver.proto.mailbox.v1.SetAclRequest;
-import java.util.function.Supplier;
 
 /** Reads and changes the access control lists of an account's mailboxes. RFC 4314 */
 final class GrpcAcls {
@@ -26,7 +25,8 @@ final class GrpcAcls {
                         .setAccountId(account.id())
                         .setName(account.view().toStored(mailbox).value())
                         .build();
-        return AclCodec.rights(read(() -> account.mailboxes().myRights(request)).getRights());
+        return AclCodec.rights(
+                account.calls().read(() -> account.mailboxes().myRights(request)).getRights());
     }
 
     AccessControlList of(MailboxName mailbox) {
@@ -35,11 +35,8 @@ final class GrpcAcls {
                         .setAccountId(account.id())
                         .setName(account.view().toStored(mailbox).value())
                         .build();
-        return AclCodec.decode(read(() -> account.mailboxes().acl(request)).getEntriesList());
-    }
-
-    private <T> T read(Supplier<T> call) {
-        return AccountCalls.atUpgradedNode(() -> account.calls().read(call));
+        return AclCodec.decode(
+                account.calls().read(() -> account.mailboxes().acl(request)).getEntriesList());
     }
 
     /**
@@ -57,9 +54,6 @@ final class GrpcAcls {
         AclCodec.encode(change, request);
         Calls calls = account.calls();
         // The response does not say whether anything changed.
-        var _ =
-                AccountCalls.atUpgradedNode(() ->
-                        calls.change(
-                                request, it -> account.mailboxes().setAcl(it.build()), _ -> false));
+        var _ = calls.change(request, it -> account.mailboxes().setAcl(it.build()), _ -> false);
     }
 }

@@ -54,9 +54,7 @@ final class GrpcEmailChanges implements EmailChanges {
     private <Q extends Message.Builder> EmailsChanged change(
             Q request, Function<Q, EmailsChanged> call) {
         emails.setState(Optional.empty());
-        EmailsChanged it =
-                AccountCalls.atUpgradedNode(
-                        () -> account.calls().change(request, call, EmailsChanged::getHasEffect));
+        EmailsChanged it = account.calls().change(request, call, EmailsChanged::getHasEffect);
         emails.setState(Optional.of(EmailState.parse(it.getState())));
         oldState =
                 hasBegun

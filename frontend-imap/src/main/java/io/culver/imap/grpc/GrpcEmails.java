@@ -70,14 +70,12 @@ final class GrpcEmails implements AccountEmails {
             Function<EmailsGrpc.EmailsBlockingStub, T> call,
             Function<T, String> stateOf) {
         T response =
-                AccountCalls.atUpgradedNode(() ->
-                        account.calls()
-                                .read(() ->
-                                        call.apply(
-                                                Calls.within(
-                                                        time,
-                                                        EmailsGrpc.newBlockingStub(
-                                                                account.channel())))));
+                account.calls()
+                        .read(() ->
+                                call.apply(
+                                        Calls.within(
+                                                time,
+                                                EmailsGrpc.newBlockingStub(account.channel()))));
         state = Optional.of(EmailState.parse(stateOf.apply(response)));
         return response;
     }
@@ -206,27 +204,22 @@ final class GrpcEmails implements AccountEmails {
             return;
         }
         var last = new AtomicLong();
-        var _ =
-                AccountCalls.atUpgradedNode(() -> {
-                    account.calls().stream(
-                            () ->
-                                    Calls.within(
-                                                    CallLimits.STREAM,
-                                                    EmailsGrpc.newBlockingV2Stub(account.channel()))
-                                            .get(request),
-                            response -> {
-                                if (last.get()
-                                        == 0) { // after a retry, the earlier state holds for all
-                                    state = Optional.of(EmailState.parse(response.getState()));
-                                }
-                                for (GetEmailsResponse.Row it : response.getEmailsList()) {
-                                    if (it.getEmailId() > last.get()) {
-                                        last.set(it.getEmailId());
-                                        each.accept(decode(it));
-                                    }
-                                }
-                            });
-                    return true;
+        account.calls().stream(
+                () ->
+                        Calls.within(
+                                        CallLimits.STREAM,
+                                        EmailsGrpc.newBlockingV2Stub(account.channel()))
+                                .get(request),
+                response -> {
+                    if (last.get() == 0) { // after a retry, the earlier state holds for all
+                        state = Optional.of(EmailState.parse(response.getState()));
+                    }
+                    for (GetEmailsResponse.Row it : response.getEmailsList()) {
+                        if (it.getEmailId() > last.get()) {
+                            last.set(it.getEmailId());
+                            each.accept(decode(it));
+                        }
+                    }
                 });
     }
 

@@ -67,9 +67,7 @@ final class GrpcListing {
 
     private OwnersResponse sharing() {
         var request = OwnersRequest.newBuilder().setAccountId(account.id()).build();
-        return AccountCalls.atUpgradedNode(
-                () -> account.calls().read(() -> account.mailboxes().owners(request)),
-                OwnersResponse::getDefaultInstance);
+        return account.calls().read(() -> account.mailboxes().owners(request));
     }
 
     private AccountView view(OwnersResponse.Owner owner) {

@@ -2,7 +2,6 @@ package io.culver.imap.grpc;
 
 import io.culver.imap.store.Account;
 import io.culver.imap.store.LoginResult;
-import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.Identity;
@@ -10,35 +9,24 @@ import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginAttempt.Outcome;
 import io.culver.model.login.LoginDelay;
 import io.culver.model.login.LoginRequest;
-import io.culver.proto.AuthenticateCodec;
 import io.culver.proto.LoginCodec;
 import io.culver.proto.ThrottleCodec;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.Calls;
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
+import io.culver.proto.mailbox.v1.AdmissionGrpc;
 import io.culver.proto.mailbox.v1.AuthenticateResponse;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.EndAttemptRequest;
 import io.culver.proto.mailbox.v1.LogInRequest;
 import io.culver.proto.mailbox.v1.LogInResponse;
 import io.culver.proto.routing.Nodes;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 
-/**
- * Logs users in by one call, {@code LogIn}, which is repeated if the login must wait. Nodes up to
- * version 0.2 lack it: with them, {@code Authenticate} follows the delay that {@link
- * AdmissionCalls} returns.
- */
+/** Logs users in by one call, {@code LogIn}, which is repeated if the login must wait. */
 final class GrpcLogins {
-    private static final LogInResponse OF_EARLIER_NODE =
-            LogInResponse.newBuilder().setUseAdmission(true).build();
-
     private final Nodes nodes;
     private final Calls calls;
-    private final AdmissionCalls admission;
     private final BiFunction<GrantedLogin, Optional<String>, Account> accounts;
 
     /**
@@ -47,58 +35,54 @@ final class GrpcLogins {
     GrpcLogins(
             Nodes nodes,
             Calls calls,
-            AdmissionCalls admission,
             BiFunction<GrantedLogin, Optional<String>, Account> accounts) {
         this.nodes = nodes;
         this.calls = calls;
-        this.admission = admission;
         this.accounts = accounts;
     }
 
     LoginResult logIn(LoginRequest login, boolean needsNameForm) {
         long began = System.nanoTime();
         LogInResponse response = call(login, needsNameForm, false);
-        if (response.getUseAdmission()) {
-            return login.attempt()
-                    .map(it -> after(admission.begin(it), it, () -> authenticate(login, it)))
-                    .orElseGet(() -> new LoginResult.Accepted(authenticate(login)));
+        if (!response.hasDelay()) {
+            return new LoginResult.Accepted(open(login, response, began));
         }
-        if (response.hasDelay()) {
-            LoginAttempt attempt = login.attempt().orElseThrow();
-            return after(
-                    ThrottleCodec.decode(response.getDelay()),
-                    attempt,
-                    () -> resume(login, needsNameForm));
+        LoginDelay delay = ThrottleCodec.decode(response.getDelay());
+        if (delay.isRejected()) {
+            return new LoginResult.Rejected();
         }
-        return new LoginResult.Accepted(open(login, response, began));
-    }
-
-    private LoginResult after(LoginDelay delay, LoginAttempt attempt, Supplier<Account> check) {
-        if (delay.isNone()) {
-            return new LoginResult.Accepted(check.get());
-        }
-        return delay.isRejected()
-                ? new LoginResult.Rejected()
-                : new LoginResult.Delayed(
-                        delay.time(), check, () -> admission.end(attempt, Outcome.UNCHECKED));
+        return new LoginResult.Delayed(
+                delay.time(), () -> resume(login, needsNameForm), () -> giveUp(login));
     }
 
     /** Continues a login that has waited, perhaps at another node. */
     private Account resume(LoginRequest login, boolean needsNameForm) {
-        LoginAttempt attempt = login.attempt().orElseThrow();
         long began = System.nanoTime();
-        LogInResponse response;
         try {
-            response = call(login, needsNameForm, true);
+            return open(login, call(login, needsNameForm, true), began);
         } catch (MailException refusal) {
             if (refusal.error() != MailError.AUTHENTICATION_FAILED) {
-                admission.end(attempt, Outcome.UNCHECKED); // the node may have shed the call
+                giveUp(login); // the node may have shed the call
             }
             throw refusal;
         }
-        return response.getUseAdmission()
-                ? authenticate(login, attempt)
-                : open(login, response, began);
+    }
+
+    /**
+     * Ends an attempt whose password was not checked, so that it delays no other. Does not wait.
+     */
+    private void giveUp(LoginRequest login) {
+        LoginAttempt attempt = login.attempt().orElseThrow();
+        var request =
+                EndAttemptRequest.newBuilder()
+                        .setGuess(ThrottleCodec.encode(attempt))
+                        .setLimits(ThrottleCodec.encode(attempt.limits()))
+                        .setOutcome(ThrottleCodec.encode(Outcome.UNCHECKED))
+                        .build();
+        var _ =
+                AdmissionGrpc.newFutureStub(nodes.ofKey(attempt.user()))
+                        .withDeadlineAfter(CallLimits.CALL)
+                        .endAttempt(request);
     }
 
     private LogInResponse call(LoginRequest login, boolean needsNameForm, boolean hasWaited) {
@@ -107,30 +91,7 @@ final class GrpcLogins {
                         .setNameForm(needsNameForm)
                         .setWaited(hasWaited)
                         .build();
-        return calls.read(() -> {
-            try {
-                return directory(login).logIn(request);
-            } catch (StatusRuntimeException failure) {
-                if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                    return OF_EARLIER_NODE;
-                }
-                throw failure;
-            }
-        });
-    }
-
-    private Account authenticate(LoginRequest login, LoginAttempt attempt) {
-        return attempt.check(() -> authenticate(login), outcome -> admission.end(attempt, outcome));
-    }
-
-    private Account authenticate(LoginRequest login) {
-        long began = System.nanoTime();
-        AuthenticateRequest request = AuthenticateCodec.encode(login);
-        return open(
-                login,
-                calls.read(() -> directory(login).authenticate(request)),
-                Optional.empty(),
-                began);
+        return calls.read(() -> directory(login).logIn(request));
     }
 
     private DirectoryGrpc.DirectoryBlockingStub directory(LoginRequest login) {
@@ -139,21 +100,16 @@ final class GrpcLogins {
     }
 
     private Account open(LoginRequest login, LogInResponse response, long began) {
-        Optional<String> nameForm =
-                response.hasNameForm() ? Optional.of(response.getNameForm()) : Optional.empty();
-        return open(login, response.getAccepted(), nameForm, began);
-    }
-
-    private Account open(
-            LoginRequest login,
-            AuthenticateResponse response,
-            Optional<String> nameForm,
-            long began) {
-        String user = login.credential().user().map(LoginName::value).orElse("");
-        Identity identity = LoginCodec.decode(response, user);
-        return accounts.apply(
+        if (!response.hasAccepted()) { // a node of 0.5 or 0.6 asks for Admission beside one of 0.2
+            throw new MailException(MailError.UNAVAILABLE, "A mailbox node is too old");
+        }
+        AuthenticateResponse accepted = response.getAccepted();
+        Identity identity = LoginCodec.decode(accepted);
+        var granted =
                 new GrantedLogin(
-                        identity, login.client(), login.routingKey(), response.getGrant(), began),
-                nameForm);
+                        identity, login.client(), login.routingKey(), accepted.getGrant(), began);
+        return accounts.apply(
+                granted,
+                response.hasNameForm() ? Optional.of(response.getNameForm()) : Optional.empty());
     }
 }

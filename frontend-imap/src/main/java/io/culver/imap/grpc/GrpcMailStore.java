@@ -1,6 +1,5 @@
 package io.culver.imap.grpc;
 
-import io.culver.imap.admission.OwnThrottle;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.store.Account;
 import io.culver.imap.store.LoginResult;
@@ -38,22 +37,20 @@ public final class GrpcMailStore implements MailStore, AutoCloseable {
      *
      * @param opIds supplies a new id for every change
      * @param timer reopens broken streams of changes, and renews grants
-     * @param throttle counts wrong passwords where no node does
      */
     public GrpcMailStore(
             Nodes nodes,
             Supplier<OpId> opIds,
             Backoff backoff,
             ScheduledExecutorService timer,
-            OwnThrottle throttle,
             MeterRegistry meters) {
         this.nodes = nodes;
         this.calls = new Calls(opIds, backoff);
         var granted =
                 new GrantedLogins(nodes, timer, FrontendLimits.GRANT_CHECK, this::renewed, meters);
         this.subscriptions = new ChangeSubscriptions(nodes, timer, granted, meters);
-        var admission = new AdmissionCalls(nodes, throttle, meters);
-        this.logins = new GrpcLogins(nodes, calls, admission, this::join);
+
+        this.logins = new GrpcLogins(nodes, calls, this::join);
     }
 
     /** Lets the nodes reach this front end before its first login, which they may end at once. */

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.culver.imap.store.OpenMailbox;
 import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.MessageRows;
 import io.culver.model.MetaPart;
@@ -17,7 +19,6 @@ import io.culver.proto.MetaCodec;
 import io.culver.proto.MetaPartCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.OctetsCodec;
-import io.culver.proto.RowCodec;
 import io.culver.proto.UidSetCodec;
 import io.culver.proto.UidlsCodec;
 import io.culver.proto.client.CallLimits;
@@ -111,11 +112,12 @@ final class GrpcMessageReads {
                 });
     }
 
-    /** Nodes of earlier versions do not send columns. */
+    /** A client would take the messages that a response lacks for expunged. */
     private static MessageRows decode(FetchResponse response) {
-        return response.hasColumns()
-                ? ColumnCodec.decode(response.getColumns())
-                : MessageRows.copyOf(RowCodec.decode(response.getRows()));
+        if (response.hasRows()) {
+            throw new MailException(MailError.UNAVAILABLE, "A mailbox node is too old");
+        }
+        return ColumnCodec.decode(response.getColumns());
     }
 
     void describe(

@@ -144,11 +144,10 @@ final class GrpcMessageWrites {
                 calls.change(
                         request,
                         it ->
-                                AccountCalls.atUpgradedNode(() ->
-                                        Calls.within(
-                                                        CallLimits.CALL,
-                                                        MaildropsGrpc.newBlockingStub(channel))
-                                                .remove(it.build())));
+                                Calls.within(
+                                                CallLimits.CALL,
+                                                MaildropsGrpc.newBlockingStub(channel))
+                                        .remove(it.build()));
     }
 
     CopyResult copy(UidSet uids, MailboxName target) {

@@ -34,7 +34,6 @@ final class GrpcMetadata {
                 .orElse(Map.of());
     }
 
-    /** Nodes that lack the call do not serve accounts with annotations. */
     Optional<NameForm> nameForm() {
         var request =
                 MetadataRequest.newBuilder()
@@ -43,9 +42,7 @@ final class GrpcMetadata {
                         .setOnly(NameForm.ANNOTATION.value())
                         .build();
         MetadataResponse response =
-                AccountCalls.atUpgradedNode(
-                        () -> account.calls().read(() -> account.mailboxes().metadata(request)),
-                        MetadataResponse::getDefaultInstance);
+                account.calls().read(() -> account.mailboxes().metadata(request));
         return response.getAnnotatedList().stream()
                 .findFirst()
                 .flatMap(it -> NameForm.in(AnnotationCodec.decode(it.getAnnotationsList())));
@@ -62,8 +59,7 @@ final class GrpcMetadata {
 
     private MetadataResponse read(MetadataRequest.Builder which) {
         MetadataRequest request = which.setAccountId(account.id()).build();
-        return AccountCalls.atUpgradedNode(
-                () -> account.calls().read(() -> account.mailboxes().metadata(request)));
+        return account.calls().read(() -> account.mailboxes().metadata(request));
     }
 
     void set(Optional<MailboxName> mailbox, Map<AnnotationName, Optional<Octets>> values) {
@@ -75,10 +71,7 @@ final class GrpcMetadata {
         Calls calls = account.calls();
         // The response does not say whether anything changed.
         var _ =
-                AccountCalls.atUpgradedNode(() ->
-                        calls.change(
-                                request,
-                                it -> account.mailboxes().setMetadata(it.build()),
-                                _ -> false));
+                calls.change(
+                        request, it -> account.mailboxes().setMetadata(it.build()), _ -> false);
     }
 }

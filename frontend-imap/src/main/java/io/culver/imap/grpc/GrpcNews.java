@@ -2,7 +2,6 @@ package io.culver.imap.grpc;
 
 import io.culver.imap.store.Account;
 import io.culver.model.AccountNews;
-import io.culver.model.MailError;
 import io.culver.model.ModSeq;
 import io.culver.proto.NewsCodec;
 import io.culver.proto.client.CallLimits;
@@ -36,12 +35,7 @@ final class GrpcNews {
                         .setSince(since.value())
                         .setAtLeast(atLeast.value())
                         .build();
-        var response =
-                AccountCalls.atUpgradedNode(
-                        () -> account.calls().read(() -> stub().news(request)),
-                        () -> {
-                            throw AccountCalls.olderNode(MailError.CANNOT);
-                        });
+        var response = account.calls().read(() -> stub().news(request));
         return account.view().show(NewsCodec.decode(response));
     }
 

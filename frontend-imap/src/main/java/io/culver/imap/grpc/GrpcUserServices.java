@@ -54,13 +54,12 @@ record GrpcUserServices(AccountCalls account) implements UserServices {
     }
 
     private <T> T read(Function<JmapUsersGrpc.JmapUsersBlockingStub, T> call) {
-        return AccountCalls.atUpgradedNode(
-                () -> account.calls().read(() -> call.apply(stub(CallLimits.CALL))));
+        return account.calls().read(() -> call.apply(stub(CallLimits.CALL)));
     }
 
     private static <T> T once(Supplier<T> call) {
         try {
-            return AccountCalls.atUpgradedNode(call);
+            return call.get();
         } catch (StatusRuntimeException failure) {
             throw GrpcErrors.fromChange(failure);
         }
@@ -68,10 +67,7 @@ record GrpcUserServices(AccountCalls account) implements UserServices {
 
     @Override
     public UserServices.Offers offers() {
-        JmapOffersResponse it =
-                AccountCalls.atUpgradedNode(
-                        () -> account.calls().read(() -> stub(CallLimits.CALL).offers(user())),
-                        JmapOffersResponse::getDefaultInstance);
+        JmapOffersResponse it = account.calls().read(() -> stub(CallLimits.CALL).offers(user()));
         return new UserServices.Offers(
                 it.getHasRelay(),
                 Optional.of(it.getPushKey()).filter(key -> !key.isEmpty()),

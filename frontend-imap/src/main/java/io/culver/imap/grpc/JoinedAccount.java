@@ -159,10 +159,7 @@ final class JoinedAccount implements Account {
         return owners.stream().flatMap(it -> ofOther(others.apply(it), read).stream()).toList();
     }
 
-    /**
-     * Empty if the account was deleted or is damaged, or while an older node has it, which refuses
-     * other users.
-     */
+    /** Empty if the account was deleted or is damaged. */
     private static <T> Optional<T> ofOther(GrpcAccount account, Function<GrpcAccount, T> read) {
         try {
             return Optional.of(read.apply(account));

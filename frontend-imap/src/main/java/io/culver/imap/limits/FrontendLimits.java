@@ -234,9 +234,6 @@ public final class FrontendLimits {
     /** Clients whose connections and users are counted: each takes up to 512 octets. */
     public static final int REMEMBERED_CLIENTS = HeapShare.OF_THIS_PROCESS.entries(1, 512);
 
-    /** The deadline of a call of {@code Admission}; after it, this front end counts by itself. */
-    public static final Duration ADMISSION_CALL = Duration.ofSeconds(1);
-
     /** How long users and addresses are watched for alarms about misuse. */
     public static final Duration ALARM_PERIOD = Duration.ofDays(1);
 

@@ -160,8 +160,7 @@ public interface Account {
 
     /**
      * The events of all mailboxes after {@code since}, at least up to the existing change {@code
-     * atLeast}. If {@code since} is zero, returns the current state of all names instead. Fails
-     * with CANNOT while an older node without this call owns the account.
+     * atLeast}. If {@code since} is zero, returns the current state of all names instead.
      */
     AccountNews news(ModSeq since, ModSeq atLeast);
 

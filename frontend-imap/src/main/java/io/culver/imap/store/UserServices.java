@@ -17,7 +17,7 @@ public interface UserServices {
      *
      * @param settingsHash changes with the account's names and its standard quota
      * @param sendsFor the other accounts under whose addresses the user may send
-     * @param names those of the account; none from a node of version 0.4
+     * @param names those of the account
      * @param hasLostName whether the name of the login no longer leads to its account
      */
     record Offers(

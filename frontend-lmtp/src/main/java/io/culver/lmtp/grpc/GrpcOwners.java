@@ -16,8 +16,6 @@ import io.culver.proto.mailbox.v1.FindRecipientResponse;
 import io.culver.proto.mailbox.v1.HasRoomRequest;
 import io.culver.proto.mailbox.v1.QuotasGrpc;
 import io.culver.proto.routing.Nodes;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,7 +44,7 @@ public final class GrpcOwners implements Owners {
             return Optional.of(
                     new Owners.Owner(
                             IdCodec.accountId(found.getAccountId()),
-                            senders(found),
+                            found.getSendersList(),
                             found.getIsCatchAll(),
                             found.getIsSuspended()));
         } catch (MailException refusal) {
@@ -57,25 +55,10 @@ public final class GrpcOwners implements Owners {
         }
     }
 
-    /** Nodes up to version 0.4 name only the account's own user. */
-    private static List<String> senders(FindRecipientResponse found) {
-        return found.getSendersCount() > 0 || found.getUser().isEmpty()
-                ? found.getSendersList()
-                : List.of(found.getUser());
-    }
-
-    /** No group gets an address while a node up to version 0.4 runs. */
     @Override
     public List<String> expand(LoginName address) {
         var request = ExpandGroupRequest.newBuilder().setAddress(address.value()).build();
-        try {
-            return calls.read(() -> directory(address).expandGroup(request)).getAddressesList();
-        } catch (StatusRuntimeException failure) {
-            if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return List.of();
-            }
-            throw failure;
-        }
+        return calls.read(() -> directory(address).expandGroup(request)).getAddressesList();
     }
 
     private DirectoryGrpc.DirectoryBlockingStub directory(LoginName address) {
@@ -83,7 +66,6 @@ public final class GrpcOwners implements Owners {
                 CallLimits.CALL, DirectoryGrpc.newBlockingStub(nodes.ofKey(address.value())));
     }
 
-    /** With a node up to version 0.2, only the delivery finds that an account is full. */
     @Override
     public boolean hasRoom(AccountId account, long octets) {
         var request =
@@ -91,14 +73,7 @@ public final class GrpcOwners implements Owners {
                         .setAccountId(IdCodec.encode(account))
                         .setOctets(octets)
                         .build();
-        try {
-            return calls.read(() -> quotas(account).hasRoom(request)).getHasRoom();
-        } catch (StatusRuntimeException failure) {
-            if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return true;
-            }
-            throw failure;
-        }
+        return calls.read(() -> quotas(account).hasRoom(request)).getHasRoom();
     }
 
     private QuotasGrpc.QuotasBlockingStub quotas(AccountId account) {

@@ -2,8 +2,6 @@ package io.culver.lmtp.grpc;
 
 import io.culver.lmtp.auth.Senders;
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.ScramChallenge;
 import io.culver.proto.LoginCodec;
@@ -17,8 +15,6 @@ import io.culver.proto.mailbox.v1.LogInRequest;
 import io.culver.proto.mailbox.v1.SenderLogInResponse;
 import io.culver.proto.mailbox.v1.SubmissionGrpc;
 import io.culver.proto.routing.Nodes;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.function.Function;
 
 /** Logins by the service {@code Submission}. Never by {@code Directory}, which issues grants. */
@@ -48,15 +44,7 @@ public final class GrpcSenders implements Senders {
     }
 
     private <T> T call(String key, Function<SubmissionGrpc.SubmissionBlockingStub, T> method) {
-        try {
-            return calls.read(() -> method.apply(at(key)));
-        } catch (StatusRuntimeException failure) {
-            if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                throw new MailException(
-                        MailError.UNAVAILABLE, "A mailbox node is of an earlier version");
-            }
-            throw failure;
-        }
+        return calls.read(() -> method.apply(at(key)));
     }
 
     private SubmissionGrpc.SubmissionBlockingStub at(String key) {

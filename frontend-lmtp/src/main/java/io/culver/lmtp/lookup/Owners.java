@@ -40,8 +40,7 @@ public interface Owners {
     /**
      * An account.
      *
-     * @param senders the main login names of those who may send under the address; none from nodes
-     *     up to version 0.2
+     * @param senders the main login names of those who may send under the address
      * @param isCatchAll whether it only gets the mail, as the address is nobody's
      */
     record Owner(

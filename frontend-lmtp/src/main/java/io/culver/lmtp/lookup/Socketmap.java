@@ -127,10 +127,6 @@ final class Socketmap {
         if (owner.isSuspended()) { // stops clients that have logged in to the MTA before
             throw new MailException(MailError.LIMIT, "The domain is suspended");
         }
-        if (owner.senders().isEmpty()) {
-            throw new MailException(
-                    MailError.UNAVAILABLE, "A mailbox node is of an earlier version");
-        }
         return owner.senders().stream()
                 .filter(it -> !it.contains(","))
                 .reduce((some, next) -> some + "," + next);

@@ -36,7 +36,7 @@ public interface MailStore {
      *
      * @param original the result of storing the same octets in another mailbox; both are then one
      *     email
-     * @return absent if the node runs a version before 0.5, or the call was settled afterwards
+     * @return absent if the call was settled afterwards
      */
     Optional<FiledMessage> store(
             AccountId account,

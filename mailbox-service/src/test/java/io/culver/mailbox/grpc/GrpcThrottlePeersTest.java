@@ -2,14 +2,12 @@ package io.culver.mailbox.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.grpc.AdmissionGrpcService;
 import io.culver.accounts.grpc.GrpcThrottlePeers;
 import io.culver.accounts.throttle.Throttle;
 import io.culver.accounts.throttle.ThrottlePeers;
-import io.culver.accounts.throttle.ThrottlePeers.EarlierNodeException;
 import io.culver.model.Secret;
 import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginAttempt.Outcome;
@@ -124,16 +122,5 @@ class GrpcThrottlePeersTest {
         assertFalse(run(first, "bert", Outcome.WRONG));
         assertTrue(run(second, "carl", Outcome.WRONG));
         assertEquals(5, unshared());
-    }
-
-    /** The front end then begins the attempt again, so it must not stay in progress. */
-    @Test
-    void leaveAnEarlierNodeToTheFrontEnd() throws IOException {
-        third = InProcessServerBuilder.forName(name).build().start();
-        for (int i = 0; i < 20; i++) {
-            LoginAttempt attempt = attempt("anna", "guess " + i);
-            assertThrows(EarlierNodeException.class, () -> first.begin(attempt));
-        }
-        assertEquals(0, unshared());
     }
 }

@@ -5,7 +5,6 @@ import io.culver.proto.mailbox.v1.DialoguesGrpc;
 import io.culver.proto.mailbox.v1.KnownDialogueRules;
 import io.culver.proto.routing.Nodes;
 import io.grpc.Context;
-import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,9 +31,6 @@ public final class RuleStreams implements AutoCloseable {
 
     private final Set<String> open = ConcurrentHashMap.newKeySet();
 
-    /** Nodes of version 0.2 and earlier. They are asked again when the ready nodes change. */
-    private final Set<String> earlier = ConcurrentHashMap.newKeySet();
-
     private RuleStreams(Nodes nodes, DialogueRules rules) {
         this.nodes = nodes;
         this.rules = rules;
@@ -43,14 +39,9 @@ public final class RuleStreams implements AutoCloseable {
     /** Follows the nodes that are ready, now or later. */
     public static RuleStreams open(Nodes nodes, DialogueRules rules) {
         var streams = new RuleStreams(nodes, rules);
-        nodes.ring().listen(streams::nodesChanged);
+        nodes.ring().listen(() -> streams.openAfter(0));
         streams.openAfter(0);
         return streams;
-    }
-
-    private void nodesChanged() {
-        earlier.clear();
-        openAfter(0);
     }
 
     private void openAfter(int seconds) {
@@ -67,7 +58,7 @@ public final class RuleStreams implements AutoCloseable {
 
     private void openMissing() {
         for (String node : nodes.ring().ready()) {
-            if (!earlier.contains(node) && open.add(node)) {
+            if (open.add(node)) {
                 calls.run(() -> new Stream(node));
             }
         }
@@ -95,9 +86,6 @@ public final class RuleStreams implements AutoCloseable {
 
         @Override
         public void onError(Throwable failure) {
-            if (Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED) {
-                earlier.add(node);
-            }
             onCompleted();
         }
 

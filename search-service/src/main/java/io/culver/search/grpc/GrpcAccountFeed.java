@@ -42,7 +42,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
@@ -59,24 +58,17 @@ public final class GrpcAccountFeed implements AccountFeed {
     public Set<AccountId> existing(Set<AccountId> accounts) {
         Set<AccountId> existing = new HashSet<>();
         List<AccountId> all = List.copyOf(accounts);
-        var isComplete = new AtomicBoolean();
-        for (int first = 0;
-                first < all.size() && !isComplete.get();
-                first += SearchLimits.ACCOUNTS_PER_CALL) {
+        for (int first = 0; first < all.size(); first += SearchLimits.ACCOUNTS_PER_CALL) {
             var request = AccountIdsRequest.newBuilder();
             all.subList(first, Math.min(first + SearchLimits.ACCOUNTS_PER_CALL, all.size()))
                     .forEach(it -> request.addAmong(IdCodec.encode(it)));
             takeAll(
                     bounded(DirectoryGrpc.newBlockingV2Stub(mailbox.any()))
                             .accountIds(request.build()),
-                    response -> {
-                        // A node of an earlier version lists all accounts, whatever the request.
-                        isComplete.set(!response.getOnlyRequested());
-                        response.getAccountIdsList().stream()
-                                .map(IdCodec::accountId)
-                                .filter(accounts::contains)
-                                .forEach(existing::add);
-                    });
+                    response ->
+                            response.getAccountIdsList().stream()
+                                    .map(IdCodec::accountId)
+                                    .forEach(existing::add));
         }
         return existing;
     }

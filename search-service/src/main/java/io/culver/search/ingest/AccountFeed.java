@@ -62,8 +62,7 @@ public interface AccountFeed {
      * @param isEverything whether these are all messages of the account, because the log no longer
      *     reaches back to the requested change
      * @param upTo the last change that is covered
-     * @param newest the entry of that change; absent before the first change, and from nodes of
-     *     older versions
+     * @param newest the entry of that change; absent before the first change
      */
     record AddedContents(
             boolean isEverything,

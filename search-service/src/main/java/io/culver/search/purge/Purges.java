@@ -91,7 +91,7 @@ public final class Purges implements AutoCloseable {
         }
     }
 
-    /** False if the mailbox node is away, or of an earlier version. */
+    /** False if the mailbox node is away. */
     private boolean tryChecking(List<AccountId> accounts, boolean isOwn) {
         try {
             local.feed().losses(accounts).forEach((account, lost) -> purge(account, lost, isOwn));

@@ -166,11 +166,7 @@ public final class VerifyIndex implements AutoCloseable {
     /** Then the index may have swept mail, which the account no longer names. */
     private boolean awaitsPurge(AccountId account) throws IOException {
         ModSeq purged = indexes.lastCommit(account).map(it -> it.purged()).orElse(ModSeq.ZERO);
-        try {
-            return feed.losses(List.of(account)).getOrDefault(account, purged).isAfter(purged);
-        } catch (RuntimeException _) {
-            return false; // a mailbox node of version 0.4 lacks the call
-        }
+        return feed.losses(List.of(account)).getOrDefault(account, purged).isAfter(purged);
     }
 
     private static long newest(Roaring64NavigableMap emails) {

@@ -26,13 +26,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Asks mailbox nodes of this and of earlier versions which of 500 accounts exist. */
+/** Asks mailbox nodes which of 500 accounts exist. */
 class GrpcAccountFeedTest {
     private static final Set<AccountId> STORED = accounts(50, 5_000);
 
     private enum Node {
         CURRENT,
-        EARLIER,
         FAILING
     }
 
@@ -49,12 +48,6 @@ class GrpcAccountFeedTest {
     void asksAboutItsOwnAccountsInBatches() throws IOException {
         assertEquals(accounts(50, 500), existing(Node.CURRENT, Node.CURRENT, Node.CURRENT));
         assertEquals(List.of(200, 200, 100), requests);
-    }
-
-    @Test
-    void takesTheListOfAnEarlierVersionForAllRemainingAccounts() throws IOException {
-        assertEquals(accounts(50, 500), existing(Node.CURRENT, Node.EARLIER));
-        assertEquals(List.of(200, 200), requests);
     }
 
     @Test
@@ -90,10 +83,10 @@ class GrpcAccountFeedTest {
             out.onError(Status.UNAVAILABLE.asException());
             return;
         }
-        var response = AccountIdsResponse.newBuilder().setOnlyRequested(node == Node.CURRENT);
+        var response = AccountIdsResponse.newBuilder().setOnlyRequested(true);
         STORED.stream()
                 .map(IdCodec::encode)
-                .filter(it -> node == Node.EARLIER || among.contains(it))
+                .filter(among::contains)
                 .forEach(response::addAccountIds);
         out.onNext(response.build());
         out.onCompleted();

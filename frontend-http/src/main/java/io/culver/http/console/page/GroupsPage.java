@@ -14,8 +14,6 @@ import io.culver.node.admin.group.ListGroups;
 import io.culver.node.admin.group.RemoveFromGroup;
 import io.culver.node.admin.group.RemoveGroupAddress;
 import io.culver.node.frame.api.Operation;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,22 +58,12 @@ final class GroupsPage {
                         "group",
                         group,
                         "addresses",
-                        group.map(it -> addresses(visit, it)).orElse(List.of()),
+                        group.map(it -> visit.run(new ListGroupAddresses(it)).addresses())
+                                .orElse(List.of()),
                         "page",
                         visit.run(
                                 new ListGroups(
                                         group, visit.form().text("after"), Optional.empty()))));
-    }
-
-    private static List<LoginName> addresses(Visit visit, GroupName group) {
-        try {
-            return visit.run(new ListGroupAddresses(group)).addresses();
-        } catch (StatusRuntimeException failure) {
-            if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return List.of(); // there are none while a node of 0.4 runs
-            }
-            throw failure;
-        }
     }
 
     private static Response delete(Visit visit) {

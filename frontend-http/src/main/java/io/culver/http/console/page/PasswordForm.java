@@ -3,7 +3,6 @@ package io.culver.http.console.page;
 import io.culver.http.console.frame.Cookie;
 import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Form;
-import io.culver.http.console.frame.Link;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import io.culver.model.MailException;
@@ -12,7 +11,6 @@ import io.culver.node.admin.account.ChangeOwnPassword;
 import io.culver.node.admin.account.SetPassword;
 import io.culver.node.frame.access.LogIn;
 import io.culver.node.frame.api.TextForms;
-import java.util.Optional;
 
 /** The form of the template {@code password}, which several pages have. */
 final class PasswordForm {
@@ -51,16 +49,11 @@ final class PasswordForm {
                         form.required("present", Secret.class),
                         form.typed("code", Secret::of));
         Secret token = Secret.of(Cookie.LOGIN.in(visit.request()).orElseThrow());
-        Optional<LogIn.LoggedIn> kept =
-                visit.runIfKnown(
+        LogIn.LoggedIn kept =
+                visit.run(
                         new ChangeOwnPassword(
                                 visit.account(), password, plain.presentPassword(), token));
-        if (kept.isEmpty()) { // a node of 0.4 ends this login, too
-            var _ = visit.run(plain);
-            return Response.seeOther(
-                    Link.to("/login", "done", NOTICE, "next", visit.link(next, "done", NOTICE)));
-        }
         return Cookie.LOGIN.set(
-                TextForms.format(kept.get().token()), visit.request(), visit.done(next, NOTICE));
+                TextForms.format(kept.token()), visit.request(), visit.done(next, NOTICE));
     }
 }

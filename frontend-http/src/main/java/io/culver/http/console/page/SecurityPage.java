@@ -57,10 +57,8 @@ final class SecurityPage {
         return PasswordForm.submit(visit, "/security");
     }
 
-    /** A node of 0.4 enforces none. */
     static ShowDemands.Shown demands(Visit visit) {
-        return visit.runIfKnown(new ShowDemands(visit.account()))
-                .orElse(new ShowDemands.Shown(Optional.empty(), Optional.empty(), false));
+        return visit.run(new ShowDemands(visit.account()));
     }
 
     private static Response demand(Visit visit) {

@@ -124,7 +124,7 @@ final class Notify implements Command.Authenticated<Notify.Request> {
                 .collect(Collectors.toSet());
     }
 
-    /** Empty if nothing is shared any more, or while an older node has the account. */
+    /** Empty if nothing is shared any more. */
     private static Optional<AccountNews> sharedBy(Account account) {
         try {
             return Optional.of(account.news(ModSeq.ZERO, ModSeq.ZERO));

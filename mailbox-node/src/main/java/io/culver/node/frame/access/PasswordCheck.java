@@ -5,7 +5,6 @@ import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.login.AcceptedLogin;
 import io.culver.accounts.login.Authenticator;
 import io.culver.accounts.throttle.Throttle;
-import io.culver.accounts.throttle.ThrottlePeers;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -91,13 +90,7 @@ public final class PasswordCheck {
     }
 
     private void await(LoginAttempt attempt) {
-        LoginDelay delay;
-        try {
-            delay = throttle.begin(attempt);
-        } catch (ThrottlePeers.EarlierNodeException _) {
-            throw new MailException(
-                    MailError.UNAVAILABLE, "the console waits for the end of an upgrade");
-        }
+        LoginDelay delay = throttle.begin(attempt);
         if (delay.isRejected()) {
             throw new MailException(MailError.LIMIT, "too many wrong passwords: try again later");
         }
