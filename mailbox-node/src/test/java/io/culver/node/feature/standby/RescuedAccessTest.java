@@ -21,9 +21,6 @@ import io.culver.model.Secret;
 import io.culver.model.login.AppPassword;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.UserScripts;
-import io.culver.node.feature.standby.link.Primary;
-import io.culver.node.feature.standby.link.RecordKey;
-import io.culver.node.feature.standby.link.Survey;
 import io.culver.node.feature.standby.rescue.RescueLimits;
 import io.culver.node.feature.standby.rescue.Rescued;
 import io.culver.node.feature.standby.rescue.SiteRescue;
@@ -221,23 +218,6 @@ class RescuedAccessTest extends Takeover {
         assertEquals(1, rescue());
         assertAccess(false);
         assertEquals(List.of(), commands);
-    }
-
-    @Test
-    void revokesByTheCallsThatASiteOfTheLastReleaseHas() {
-        loseRevocations();
-        Primary former = next.node.former(old.fingerprint());
-        next.onLink =
-                (name, arguments, call) ->
-                        name.equals("Primary.survey")
-                                        && arguments.getFirst() instanceof List<?> keys
-                                ? Optional.of(
-                                        Survey.oneByOne(
-                                                former,
-                                                keys.stream().map(RecordKey.class::cast).toList()))
-                                : call.get();
-        assertEquals(1, rescue());
-        assertAccess(false);
     }
 
     @Test

@@ -21,6 +21,7 @@ import io.culver.node.feature.standby.link.Survey;
 import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.rescue.RescueLimits;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -218,7 +219,7 @@ class RescuedMailTest extends Takeover {
         next.onLink =
                 (name, _, call) ->
                         name.equals("Primary.survey")
-                                ? Optional.of(new Survey(List.of(), Optional.empty()))
+                                ? Optional.of(new Survey(List.of(), Instant.EPOCH))
                                 : call.get();
         assertThrows(LinkFailure.class, next::rescue);
     }

@@ -16,7 +16,7 @@ public final class SurveyCodec {
 
     public static SiteSurvey encode(Survey survey) {
         return SiteSurvey.newBuilder()
-                .setHeard(survey.heard().orElseThrow().toEpochMilli())
+                .setHeard(survey.heard().toEpochMilli())
                 .addAllFound(survey.found().stream().map(SurveyCodec::encode).toList())
                 .build();
     }
@@ -36,7 +36,7 @@ public final class SurveyCodec {
     public static Survey decode(SiteSurvey message) {
         return new Survey(
                 message.getFoundList().stream().map(SurveyCodec::decode).toList(),
-                Optional.of(Instant.ofEpochMilli(message.getHeard())));
+                Instant.ofEpochMilli(message.getHeard()));
     }
 
     private static Survey.Found decode(SiteFound message) {

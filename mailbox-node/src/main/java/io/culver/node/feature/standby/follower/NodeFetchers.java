@@ -16,9 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 
-/**
- * Sends each batch to its node as a job. If that node fails or runs version 0.4, this one fetches.
- */
+/** Sends each batch to its node as a job. If that node fails, this one fetches. */
 public final class NodeFetchers implements Fetchers {
     private final StandbyNode node;
     private final NodeJobs jobs;

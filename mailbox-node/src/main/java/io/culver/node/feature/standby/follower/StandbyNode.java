@@ -168,6 +168,9 @@ public final class StandbyNode {
         if (state.release() > Release.latest().number()) {
             throw new LinkFailure("The primary runs a newer release: upgrade the standby");
         }
+        if (state.release() < Release.OLDEST_NEIGHBOUR.number()) {
+            throw LinkFailure.tooOld("The primary");
+        }
         if (state.term() < here().site().known().term() || state.role().isFenced()) {
             throw new LinkFailure("The other site was replaced by a forced promotion");
         }

@@ -142,6 +142,9 @@ public final class RemotePrimary implements Primary {
                     ? new LinkFailure(String.valueOf(it.getMessage()))
                     : new MailException(it.error(), "At the other site: " + it.getMessage());
         }
+        if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+            return LinkFailure.tooOld(address);
+        }
         if (failure.getStatus().getCode() == Status.Code.INTERNAL
                 && failure.getStatus().getDescription() == null) {
             return new MailException(
@@ -181,19 +184,8 @@ public final class RemotePrimary implements Primary {
 
     @Override
     public List<FormerPrimary> formerPrimaries(Optional<String> standby, List<FormerPrimary> due) {
-        return call(STEERING, it -> exchange(it, SitePassCodec.encode(standby, due)));
-    }
-
-    private static List<FormerPrimary> exchange(
-            SitesGrpc.SitesBlockingStub site, FormerPrimaryList own) {
-        try {
-            return SitePassCodec.decode(site.exchangeFormerPrimaries(own));
-        } catch (StatusRuntimeException failure) {
-            if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                throw failure;
-            }
-            return List.of();
-        }
+        FormerPrimaryList own = SitePassCodec.encode(standby, due);
+        return call(STEERING, it -> SitePassCodec.decode(it.exchangeFormerPrimaries(own)));
     }
 
     @Override
@@ -221,20 +213,7 @@ public final class RemotePrimary implements Primary {
 
     @Override
     public Map<AccountId, Primary.Fetched> accounts(List<Primary.Wanted> wanted) {
-        return call(PATIENCE, it -> fetchAccounts(it, wanted));
-    }
-
-    /** Tries it each time, as one address can lead to nodes of two versions. */
-    private static Map<AccountId, Primary.Fetched> fetchAccounts(
-            SitesGrpc.SitesBlockingStub stub, List<Primary.Wanted> wanted) {
-        try {
-            return BatchCodec.decode(stub.fetchAccounts(BatchCodec.encode(wanted)));
-        } catch (StatusRuntimeException failure) {
-            if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                throw failure;
-            }
-            return Map.of();
-        }
+        return call(PATIENCE, it -> BatchCodec.decode(it.fetchAccounts(BatchCodec.encode(wanted))));
     }
 
     @Override
@@ -288,19 +267,7 @@ public final class RemotePrimary implements Primary {
     public Survey survey(List<RecordKey> keys) {
         SiteKeys request =
                 SitePassCodec.encode(keys.stream().map(Primary.Summary::absent).toList());
-        return call(PATIENCE, it -> surveyIfKnown(it, request))
-                .orElseGet(() -> Survey.oneByOne(this, keys));
-    }
-
-    private static Optional<Survey> surveyIfKnown(SitesGrpc.SitesBlockingStub site, SiteKeys keys) {
-        try {
-            return Optional.of(SurveyCodec.decode(site.survey(keys)));
-        } catch (StatusRuntimeException failure) {
-            if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                throw failure;
-            }
-            return Optional.empty();
-        }
+        return call(PATIENCE, it -> SurveyCodec.decode(it.survey(request)));
     }
 
     @Override

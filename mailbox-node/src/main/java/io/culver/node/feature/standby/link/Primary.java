@@ -197,8 +197,8 @@ public interface Primary extends AutoCloseable {
 
     /**
      * As {@link #account} and {@link #contents}, for up to {@link SiteLimits#BATCH} accounts. The
-     * caller must request each account that is missing by itself: it has failed, the response was
-     * full, or the primary runs version 0.4.
+     * caller must request each account that is missing by itself: it has failed, or the response
+     * was full.
      */
     Map<AccountId, Fetched> accounts(List<Wanted> wanted);
 
@@ -240,7 +240,7 @@ public interface Primary extends AutoCloseable {
     Survey survey(List<RecordKey> keys);
 
     /**
-     * Returns the former primaries that the site knows of; none if it runs version 0.4.
+     * Returns the former primaries that the site knows of.
      *
      * @param standby the caller's fingerprint, if it follows this site. A former primary does so
      *     only after its rescue

@@ -16,13 +16,13 @@ import java.util.function.Function;
  * What a former primary has of some accounts and records.
  *
  * @param found in the order of the request
- * @param heard when its standby last confirmed a pass; absent from a site of 0.4
+ * @param heard when its standby last confirmed a pass
  */
-public record Survey(List<Found> found, Optional<Instant> heard) {
+public record Survey(List<Found> found, Instant heard) {
     /**
      * One account or record.
      *
-     * @param groups of the account's user; absent from a site of 0.4
+     * @param groups of the account's user
      * @param damage why it cannot be read
      */
     public record Found(
@@ -33,7 +33,7 @@ public record Survey(List<Found> found, Optional<Instant> heard) {
             Optional<String> damage) {
         /** Asks by a call of its own. */
         public static Found at(
-                Primary site, RecordKey key, Function<AccountId, Optional<Set<GroupName>>> groups) {
+                Primary site, RecordKey key, Function<AccountId, Set<GroupName>> groups) {
             try {
                 if (!key.isAccount()) {
                     return new Found(
@@ -47,7 +47,7 @@ public record Survey(List<Found> found, Optional<Instant> heard) {
                 return new Found(
                         key,
                         Optional.of(account),
-                        groups.apply(key.id()),
+                        Optional.of(groups.apply(key.id())),
                         Optional.empty(),
                         Optional.empty());
             } catch (MailException failure) {
@@ -70,12 +70,5 @@ public record Survey(List<Found> found, Optional<Instant> heard) {
         public boolean exists() {
             return row.isPresent() || damage.isPresent() || record().isPresent();
         }
-    }
-
-    /** For a site of 0.4, which lacks the call. */
-    public static Survey oneByOne(Primary site, List<RecordKey> keys) {
-        return new Survey(
-                Together.map(keys, key -> Found.at(site, key, _ -> Optional.empty())),
-                Optional.empty());
     }
 }

@@ -10,7 +10,6 @@ import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.EntryId;
-import io.culver.model.GroupName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -42,7 +41,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Answers one caller of the port. A call of the standby writes no mail.
@@ -101,11 +99,9 @@ public record ServedPrimary(
         return checked(isStandbyOf(recent) ? recent : here().site().current());
     }
 
-    /**
-     * An earlier standby would sweep what a legal hold keeps. Its operator may not know of holds.
-     */
+    /** An older standby would sweep what a legal hold keeps, and refuse newer records. */
     private void requireRecentCaller() {
-        if (release < Release.V0_5.number() && here().plain().positions().hasHolds()) {
+        if (release < Release.OLDEST_NEIGHBOUR.number()) {
             throw new LinkFailure(
                     "The primary needs a standby of version 0.5 or later: upgrade the standby");
         }
@@ -370,11 +366,10 @@ public record ServedPrimary(
     public Survey survey(List<RecordKey> keys) {
         var _ = checked();
         var groups = new Groups(here().plainAccounts());
-        Function<AccountId, Optional<Set<GroupName>>> groupsOf =
-                it -> Optional.of(groups.recorded(it));
+
         return new Survey(
-                Together.map(keys, key -> Survey.Found.at(this, key, groupsOf)),
-                Optional.of(here().rows().standbyReport().time()));
+                Together.map(keys, key -> Survey.Found.at(this, key, groups::recorded)),
+                here().rows().standbyReport().time());
     }
 
     @Override

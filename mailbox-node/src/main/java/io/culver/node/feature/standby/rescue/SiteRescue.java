@@ -79,12 +79,8 @@ public final class SiteRescue {
     }
 
     public Sums run(Walk walk, Optional<LoginName> by) {
-        Optional<Instant> heard = node.former(former.site()).survey(List.of()).heard();
+        Instant heard = node.former(former.site()).survey(List.of()).heard();
         boolean isCertain = isCertain(heard);
-        if (heard.isEmpty()) {
-            commands.accept(
-                    "# The former primary runs 0.4, which does not report who was added to a group.");
-        }
         Optional<Position> interrupted =
                 positions().findIfSound(ROW).filter(it -> it.rescue.equals(id) && !isPreview);
         Position from = interrupted.orElse(new Position(id, Stage.REVOCATIONS, 0));
@@ -127,12 +123,12 @@ public final class SiteRescue {
      * Both sites must have had the same records, all changes here must have notes, and the former
      * primary must not be an older backup of itself.
      */
-    private boolean isCertain(Optional<Instant> heard) {
+    private boolean isCertain(Instant heard) {
         if (!node.here().later().areComplete(former) || former.complete().isEmpty()) {
             return false;
         }
         Instant earliest = former.complete().get().minus(SiteLimits.CLOCKS);
-        return heard.filter(earliest::isAfter).isEmpty();
+        return !earliest.isAfter(heard);
     }
 
     private Table<Position> positions() {

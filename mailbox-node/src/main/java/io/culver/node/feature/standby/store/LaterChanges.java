@@ -129,8 +129,8 @@ public final class LaterChanges {
     }
 
     /**
-     * To be called just before a forced promotion, if all nodes write notes. No standby follows
-     * yet, so the row needs no position.
+     * To be called just before a forced promotion. No standby follows yet, so the row needs no
+     * position.
      */
     public void begin(int term) {
         var table =
@@ -148,7 +148,7 @@ public final class LaterChanges {
                 && notes(BEGINNINGS).find(Integer.toString(former.term())).isPresent();
     }
 
-    /** Not before the first {@link #begin}: a node of 0.4 refuses to ship the section. */
+    /** Whether changes get notes: from the first {@link #begin} on, while a rescue is due. */
     boolean areNoted() {
         return here.site().known().serves()
                 && !here.formers().knownDue().isEmpty()
