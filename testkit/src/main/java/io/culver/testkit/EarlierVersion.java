@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * The versions whose stores this version reads, and whose processes can run in one cluster with
- * those of this version. They are built from the repository's history.
+ * The versions whose stores this version reads, and whose front ends and command lines it serves.
+ * They are built from the repository's history.
  */
 public enum EarlierVersion {
     /** 0.1: embedded format 2; Cassandra's schema up to V003. */
@@ -23,7 +23,10 @@ public enum EarlierVersion {
     FOURTH("0.4", "5b962885"),
 
     /** 0.5: Cassandra's schema up to V020; slim metas; legal holds. */
-    FIFTH("0.5", "387512e2");
+    FIFTH("0.5", "387512e2"),
+
+    /** 0.6: intents. */
+    SIXTH("0.6", "340c8235");
 
     private static final Path BUILD = Path.of("standalone", "src", "test", "past", "build");
 
@@ -38,6 +41,11 @@ public enum EarlierVersion {
     /** The last release. */
     public static EarlierVersion last() {
         return values()[values().length - 1];
+    }
+
+    /** The last two releases, whose mailbox nodes work beside those of this version. */
+    public static Stream<EarlierVersion> neighbours() {
+        return values()[values().length - 2].andLater();
     }
 
     /** This release and all later ones. */

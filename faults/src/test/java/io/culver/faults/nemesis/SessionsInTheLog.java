@@ -65,10 +65,8 @@ final class SessionsInTheLog {
 
     void readAndChangeAt(ClusterProcess oldNode) {
         try (var administration = AdministrationClient.open(oldNode.data())) {
-            // Nodes before 0.3 do not show sessions.
-            String session = version.isBefore(EarlierVersion.THIRD) ? "" : byEarlierFrontEnd();
             assertLinesMatch(
-                    List.of(">> earlier changes >>", ".* create \"x3\" 0" + session),
+                    List.of(">> earlier changes >>", ".* create \"x3\" 0" + byEarlierFrontEnd()),
                     history(administration));
             new EarlierCalls(administration)
                     .setQuota(ALICE, Map.of(QuotaResource.MESSAGE, new QuotaSetting.AtMost(100)));
@@ -98,7 +96,7 @@ final class SessionsInTheLog {
         return switch (version) {
             case FIRST -> "";
             case SECOND -> " \\[login \\p{XDigit}{8} password -]";
-            case THIRD, FOURTH, FIFTH -> " \\[login \\p{XDigit}{8} password 127.0.0.1]";
+            case THIRD, FOURTH, FIFTH, SIXTH -> " \\[login \\p{XDigit}{8} password 127.0.0.1]";
         };
     }
 

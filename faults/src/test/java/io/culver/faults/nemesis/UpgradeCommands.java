@@ -1,17 +1,12 @@
 package io.culver.faults.nemesis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.proto.mailbox.v1.AdministrationGrpc;
-import io.culver.proto.mailbox.v1.DisableAccountRequest;
 import io.culver.standalone.Culver;
-import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.Eventually;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,37 +20,37 @@ record UpgradeCommands(EarlierVersion version, ClusterProcess newNode, Path fold
     /** Commands with the release that each needs. */
     private static final String NEEDS =
             """
-            0.1 account add bob --password=secret
-            0.1 account add eve --none
-            0.1 account quota bob --storage=1G
-            0.1 account retention bob
-            0.1 account expiry bob
-            0.2 account alias bob robert
-            0.2 account app-password add bob phone
-            0.2 account password bob --hash={SHA}qUqP5cyxm6YcTAhz05Hph5gvu9M=
-            0.2 account retention bob 3d
-            0.2 account resync bob
-            0.2 mailbox share bob INBOX --with=eve --rights=lr
-            0.2 sieve put bob main SCRIPT
-            0.2 account disable eve
-            0.2 account rename eve eva
-            0.3 account app-password add bob printer --send-only
-            0.3 account password bob --hash={PLAIN-MD5}098f6bcd4621d373cade4e832627b4f6
-            0.3 account password bob --hash={SHA}a94a8fe5ccb19ba61c4c0873d391e987982fbbd3
-            0.3 account expiry bob --trash=30d
-            0.3 account names bob --separator=.
-            0.3 domain add example.org
-            0.3 receiver add panel
-            0.4 administrator add monitor --read-only
+            0.5 account add bob --password=secret
+            0.5 account add eve --none
+            0.5 account quota bob --storage=1G
+            0.5 account retention bob
+            0.5 account expiry bob
+            0.5 account alias bob robert
+            0.5 account app-password add bob phone
+            0.5 account password bob --hash={SHA}qUqP5cyxm6YcTAhz05Hph5gvu9M=
+            0.5 account retention bob 3d
+            0.5 account resync bob
+            0.5 mailbox share bob INBOX --with=eve --rights=lr
+            0.5 sieve put bob main SCRIPT
+            0.5 account disable eve
+            0.5 account rename eve eva
+            0.5 account app-password add bob printer --send-only
+            0.5 account password bob --hash={PLAIN-MD5}098f6bcd4621d373cade4e832627b4f6
+            0.5 account password bob --hash={SHA}a94a8fe5ccb19ba61c4c0873d391e987982fbbd3
+            0.5 account expiry bob --trash=30d
+            0.5 account names bob --separator=.
+            0.5 domain add example.org
+            0.5 receiver add panel
+            0.5 administrator add monitor --read-only
             0.5 hold add order-17 bob
+            0.6 account restored-folders --all
             """;
 
     /** What the earlier node would misread is refused while it runs, and all else is done. */
     void assertEachWaitsForItsRelease(ClusterProcess oldNode) throws IOException {
         Path script = Files.writeString(folder.resolve("script"), "keep;\n");
         String name = "127.0.0.1:" + oldNode.port();
-        String shown =
-                version.isBefore(EarlierVersion.FOURTH) ? "before 0.4" : version.number() + ".0";
+        String shown = version.number() + ".0";
         Eventually.eventually(
                 () -> runNew("cluster status").output().contains(name + ": " + shown));
 
@@ -70,19 +65,6 @@ record UpgradeCommands(EarlierVersion version, ClusterProcess newNode, Path fold
             } else {
                 assertEquals(0, command.status(), line + ": " + command);
             }
-        }
-        if (version == EarlierVersion.FIRST) {
-            assertEarlierCallWaits(refusal);
-        }
-    }
-
-    private void assertEarlierCallWaits(String refusal) {
-        var request = DisableAccountRequest.newBuilder().setLogin("bob").build();
-        try (var client = AdministrationClient.open(newNode.data())) {
-            var calls = AdministrationGrpc.newBlockingStub(client.channel());
-            var failure =
-                    assertThrows(StatusRuntimeException.class, () -> calls.disableAccount(request));
-            assertTrue(failure.toString().contains(refusal), failure::toString);
         }
     }
 

@@ -4,7 +4,7 @@ import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
 
 @Proof
-class UpgradeFrom02IT extends UpgradeJourney {
+class UpgradeFrom02IT extends StoppedUpgrade {
     UpgradeFrom02IT() {
         super(EarlierVersion.SECOND);
     }

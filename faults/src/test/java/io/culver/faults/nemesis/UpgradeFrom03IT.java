@@ -4,7 +4,7 @@ import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
 
 @Proof
-class UpgradeFrom03IT extends UpgradeJourney {
+class UpgradeFrom03IT extends StoppedUpgrade {
     UpgradeFrom03IT() {
         super(EarlierVersion.THIRD);
     }

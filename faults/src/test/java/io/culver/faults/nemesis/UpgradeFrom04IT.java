@@ -4,7 +4,7 @@ import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
 
 @Proof
-class UpgradeFrom04IT extends UpgradeJourney {
+class UpgradeFrom04IT extends StoppedUpgrade {
     UpgradeFrom04IT() {
         super(EarlierVersion.FOURTH);
     }

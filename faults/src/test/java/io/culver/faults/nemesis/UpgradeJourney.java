@@ -1,15 +1,10 @@
 package io.culver.faults.nemesis;
 
-import io.culver.standalone.whole.ProcessHost;
 import io.culver.testkit.EarlierVersion;
-import io.culver.testkit.transcript.CoveringTranscripts;
-import io.culver.testkit.transcript.Transcripts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,40 +19,14 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades one cluster of an earlier release during a storm, as docs/operating/upgrading.md says.
- * Each test is a station, and continues where the one before it has ended.
+ * Upgrades one cluster of one of the last two releases during a storm. A front end comes first, as
+ * Helm replaces all roles at once. Each test is a station, and continues where the one before it
+ * has ended.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class UpgradeJourney {
     private static final Optional<Path> THIS_VERSION = Optional.empty();
-
-    /**
-     * Transcripts whose responses depend on the version, because quota roots and RECENT have
-     * changed.
-     */
-    private static final Set<String> CHANGED =
-            Set.of(
-                    "quota/overquota-of-messages.imap",
-                    "quota/overquota-of-octets.imap",
-                    "quota/without-limits.imap",
-                    "qresync/sequence-match.imap",
-                    "replace/two-sessions.imap");
-
-    /**
-     * Transcripts in which a new mailbox takes a vacant special use. Mailbox nodes decide that,
-     * since 0.6.
-     */
-    private static final Set<String> WITH_VACANT_USE =
-            Set.of(
-                    "appendlimit/announced-and-enforced.imap",
-                    "base/denormalized-names.imap",
-                    "base/names-in-utf7-and-utf8.imap",
-                    "programs/horde.imap",
-                    "programs/roundcube.imap",
-                    "utf8/names-in-both-forms.imap");
-
-    private static final Path TRANSCRIPTS = Path.of("../frontend-imap/src/test/transcripts");
 
     private final EarlierVersion version;
     private Path release;
@@ -65,6 +34,7 @@ abstract class UpgradeJourney {
     private UpgradeStorm storm;
     private UpgradeCommands commands;
     private SessionsInTheLog sessions;
+    private MixedTranscripts transcripts;
 
     UpgradeJourney(EarlierVersion version) {
         this.version = version;
@@ -77,6 +47,7 @@ abstract class UpgradeJourney {
         release = version.checkout();
         cluster = new UpgradedCluster(version, folder);
         cluster.start();
+        transcripts = new MixedTranscripts(version, release, cluster);
         storm = UpgradeStorm.begin(cluster);
         commands = new UpgradeCommands(version, cluster.mailboxes.getLast(), folder);
         sessions = new SessionsInTheLog(version, cluster, cluster.mailboxes.getLast());
@@ -92,21 +63,12 @@ abstract class UpgradeJourney {
         }
     }
 
-    /** Helm and GitOps replace all roles at once. That is promised only from the last release. */
-    private boolean takesAnyOrder() {
-        return version == EarlierVersion.last();
-    }
-
     @TestFactory
     @Order(1)
     Stream<DynamicTest> aNewFrontEndWorksAtEarlierMailboxNodes() throws Exception {
-        if (!takesAnyOrder()) {
-            return Stream.empty();
-        }
         storm.replace(cluster.searches.getLast(), THIS_VERSION);
         storm.replace(cluster.frontends.getLast(), THIS_VERSION);
-        return transcripts(
-                TRANSCRIPTS, release.resolve("transcripts"), cluster.frontends.getLast());
+        return transcripts.atNewFrontEnd(cluster.frontends.getLast());
     }
 
     @Test
@@ -139,8 +101,7 @@ abstract class UpgradeJourney {
     @TestFactory
     @Order(6)
     Stream<DynamicTest> theEarlierFrontEndMatchesItsTranscripts() throws IOException {
-        return transcripts(
-                release.resolve("transcripts"), TRANSCRIPTS, cluster.frontends.getFirst());
+        return transcripts.atEarlierFrontEnd(cluster.frontends.getFirst());
     }
 
     @TestFactory
@@ -161,33 +122,7 @@ abstract class UpgradeJourney {
     void theStormSawNoRefusalAndNoViolationWhenAllRolesAreNew() throws Exception {
         for (List<ClusterProcess> role : List.of(cluster.searches, cluster.frontends)) {
             storm.replace(role.getFirst(), THIS_VERSION);
-            if (!takesAnyOrder()) {
-                storm.replace(role.getLast(), THIS_VERSION);
-            }
         }
         storm.endAndCheck();
-    }
-
-    private Stream<DynamicTest> transcripts(
-            Path ofFrontEnd, Path ofMailboxNodes, ClusterProcess frontend) throws IOException {
-        var host = new ProcessHost(cluster.mailboxes.getFirst().data(), frontend.port());
-        Stream<DynamicTest> common =
-                CoveringTranscripts.in(ofFrontEnd, host)
-                        .filter(it -> isCommon(it.getDisplayName()));
-        if (version != EarlierVersion.last()) {
-            return common; // its transcripts differ from today's in other lines, too
-        }
-        return Stream.concat(
-                common,
-                Transcripts.in(ofMailboxNodes, host)
-                        .filter(it -> WITH_VACANT_USE.contains(it.getDisplayName())));
-    }
-
-    /** Whether both versions behave as the transcript says. */
-    private boolean isCommon(String transcript) {
-        boolean hasChanged = version.isBefore(EarlierVersion.THIRD) && CHANGED.contains(transcript);
-        return !hasChanged
-                && !WITH_VACANT_USE.contains(transcript)
-                && Files.exists(release.resolve("transcripts").resolve(transcript));
     }
 }

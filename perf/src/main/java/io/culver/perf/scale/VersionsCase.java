@@ -7,14 +7,14 @@ import io.culver.testkit.EarlierVersion;
 import java.util.List;
 
 /**
- * Beside a mailbox node and a front end of an earlier version, which know no weights, a node joins,
- * all mailbox nodes restart, and a front end drains, during a storm.
+ * Beside a mailbox node and a front end of each of the last two releases, a node joins, all mailbox
+ * nodes restart, and a front end drains, during a storm.
  */
 final class VersionsCase {
     private VersionsCase() {}
 
     static void run(Trial trial) throws Exception {
-        for (EarlierVersion version : EarlierVersion.values()) {
+        for (EarlierVersion version : EarlierVersion.neighbours().toList()) {
             trial.step("building " + version.commit());
             beside(trial, version.commit(), CulverBuild.of(version.checkout(trial.home())));
         }

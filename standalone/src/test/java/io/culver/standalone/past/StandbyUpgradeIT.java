@@ -16,13 +16,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Two sites of the last release are upgraded as the manual says: the standby first. */
+/** Two sites of a recent release are upgraded as the manual says: the standby first. */
 @Proof
 class StandbyUpgradeIT {
-    @Test
-    void theStandbyFollowsThroughoutAndThenTakesOver(@TempDir Path folder) throws Exception {
-        EarlierVersion last = EarlierVersion.last();
+    @ParameterizedTest
+    @MethodSource("io.culver.testkit.EarlierVersion#neighbours")
+    void theStandbyFollowsThroughoutAndThenTakesOver(EarlierVersion last, @TempDir Path folder)
+            throws Exception {
         var primary = new PastSite(folder, "primary");
         var standby = new PastSite(folder, "standby");
         try (CulverProcess earlierPrimary = primary.start(last);
@@ -47,6 +50,29 @@ class StandbyUpgradeIT {
                 }
                 assertIterableEquals(shown, ShownMail.messagesOf(standby.imap, PastMail.ALICE));
                 standby.run("account", "verify", "--all", "--content");
+            }
+        }
+    }
+
+    @Test
+    void aStandbyWaitsUntilAPrimaryThatIsTooOldIsUpgraded(@TempDir Path folder) throws Exception {
+        EarlierVersion old = EarlierVersion.FOURTH;
+        var primary = new PastSite(folder, "primary");
+        var standby = new PastSite(folder, "standby");
+        try (CulverProcess oldPrimary = primary.start(old);
+                CulverProcess oldStandby = standby.start(old)) {
+            standby.follow(primary, old);
+            standby.awaitAllChanges();
+            var _ = oldStandby.stop();
+            primary.run(old, "account", "add", "ada", "--none");
+
+            try (CulverProcess upgraded = standby.start()) {
+                upgraded.awaitOutput("runs a version before 0.5");
+                var _ = oldPrimary.stop();
+                try (CulverProcess _ = primary.start()) {
+                    standby.awaitAllChanges();
+                    assertTrue(standby.run("account", "list").contains("ada"));
+                }
             }
         }
     }

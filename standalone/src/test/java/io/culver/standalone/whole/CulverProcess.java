@@ -148,7 +148,7 @@ public final class CulverProcess implements AutoCloseable {
     }
 
     /** Waits until the program has printed the text. */
-    void awaitOutput(String text) {
+    public void awaitOutput(String text) {
         long end = System.nanoTime() + START.toNanos();
         while (!output().contains(text)) {
             if (System.nanoTime() - end > 0) {

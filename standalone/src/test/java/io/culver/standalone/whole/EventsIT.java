@@ -134,11 +134,12 @@ class EventsIT {
     }
 
     /**
-     * Both receivers were added by 0.3. One returns during the upgrade; the other reads after it.
+     * Both receivers were added by 0.3, whose nodes stop first. One receiver returns during the
+     * upgrade; the other reads after it.
      */
     @Test
     @Timeout(900)
-    void eventsThatWaitSurviveARollingUpgrade() throws Exception {
+    void eventsThatWaitSurviveAnUpgrade() throws Exception {
         int inAStep = 200;
         Path earlier = EarlierVersion.THIRD.checkout();
         List<Integer> ports = List.of(CulverProcess.freePort(), CulverProcess.freePort());
@@ -157,10 +158,9 @@ class EventsIT {
             cluster.use(CulverProcess::start);
             first.kill();
             append(inAStep, inAStep); // by the node of 0.3
-            var _ = cluster.startMailbox(ports.getFirst());
-            append(2 * inAStep, inAStep); // by either
             last.kill();
-            append(3 * inAStep, inAStep); // by the new node
+            var _ = cluster.startMailbox(ports.getFirst());
+            append(2 * inAStep, 2 * inAStep); // by the new node
             receiver.start();
             var _ = cluster.startMailbox(ports.getLast());
             append(4 * inAStep, inAStep);

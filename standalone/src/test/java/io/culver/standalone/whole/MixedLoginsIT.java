@@ -92,7 +92,7 @@ class MixedLoginsIT {
         perAddress = 1;
         for (int i = 0; i < nodes.size(); i++) {
             if (i == earlier) {
-                startNode(i, EarlierVersion.SECOND);
+                startNode(i, EarlierVersion.last());
             } else {
                 startNode(i);
             }
@@ -157,7 +157,7 @@ class MixedLoginsIT {
 
     private void startNode(int index, EarlierVersion version)
             throws IOException, InterruptedException {
-        startNode(index, of(version), "");
+        startNode(index, of(version), ", join-time: 0s");
     }
 
     private void startNode(int index, Cluster.Program program, String mailboxKeys)

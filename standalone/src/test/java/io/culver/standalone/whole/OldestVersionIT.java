@@ -4,21 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.standalone.Culver;
 import io.culver.testkit.EarlierVersion;
-import io.culver.testkit.Eventually;
 import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What an earlier node would misread is refused while it runs. Each node has a store of its own.
- */
+/** Accounts move between this version and 0.3, the first one that has packs. */
 @Proof
 @Timeout(900)
 class OldestVersionIT {
@@ -64,40 +60,6 @@ class OldestVersionIT {
 
     private static void assertHas(String expected, String output) {
         assertTrue(output.contains(expected), output);
-    }
-
-    @Test
-    void theRefusalsNameTheEarlierNode() throws Exception {
-        String pack = "account unpack src/test/past/c3b18df4/ada.culver";
-        List<String> commands =
-                List.of(
-                        pack,
-                        "account alias bob@example.org @example.org",
-                        "administrator add monitor --read-only",
-                        "account password bob@example.org --hash=$bcrypt-sha256$2b,4$dcJlJDwwxKb0vEz2CkcSce$nXXxEw/UtTsnl2YVJQnjyArThXzX53i");
-        try (CulverProcess _ =
-                CulverProcess.start("serve", "--role=mailbox", config("later", later))) {
-            assertHas("added", culver("later", "account add bob@example.org --none"));
-            try (CulverProcess _ =
-                    CulverProcess.startIn(
-                            EarlierVersion.THIRD.checkout(),
-                            "serve",
-                            "--role=mailbox",
-                            config("earlier", earlier))) {
-                Eventually.eventually(() ->
-                        culver("later", "cluster status")
-                                .contains(
-                                        "version of mailbox node 127.0.0.1:%s: before 0.4"
-                                                .formatted(earlier)));
-                commands.forEach(it ->
-                        assertHas(
-                                "must wait until mailbox node 127.0.0.1:%s is upgraded"
-                                        .formatted(earlier),
-                                culver("later", it)));
-            }
-            Eventually.eventually(() -> culver("later", pack).contains("restored"));
-            assertHas("added", culver("later", commands.get(1)));
-        }
     }
 
     @Test
