@@ -165,6 +165,6 @@ public final class ReinitWalk {
                 && (there.relation() != ShippedLog.Relation.CONTINUES
                         || there.entries().stream()
                                 .map(it -> EntryCodec.decode(it).entry())
-                                .anyMatch(it -> AccountTurn.isMisdated(it, complete, node.now())));
+                                .anyMatch(it -> AccountCopy.isMisdated(it, complete, node.now())));
     }
 }

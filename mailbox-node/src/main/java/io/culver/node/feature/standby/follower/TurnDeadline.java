@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 /** Whether an {@link AccountTurn} continues after its pass, and until when. Thread-safe. */
 final class TurnDeadline {
     private volatile Instant deadline = Instant.MAX;
+    private volatile boolean isSmall;
     private boolean isDetached;
     private boolean hasEnded;
 
@@ -33,6 +34,15 @@ final class TurnDeadline {
 
     synchronized boolean isDetached() {
         return isDetached;
+    }
+
+    /** Whether the account is too small to be worth detaching. False until its size is read. */
+    boolean isSmall() {
+        return isSmall;
+    }
+
+    void setSmall(boolean isSmall) {
+        this.isSmall = isSmall;
     }
 
     synchronized void end() {

@@ -11,11 +11,11 @@
  *       PassWork} divides these into an {@code Assignment} for each call, which {@code Fetchers}
  *       sends to the node of its accounts.
  *   <li>There, {@code BatchTurns} calls the primary, and gives each account an {@code AccountTurn},
- *       which carries out a {@code Verdict}. {@code LogCopy} appends the primary's entries
- *       unchanged, and fetches their messages with {@code ContentCopy}. {@code RecordCopy} writes
- *       what the account has besides its log, and {@code NameCopy} its names. These come last, so a
- *       first copy cannot be found by name before it has its log. A record that is no account needs
- *       only {@code RecordCopy}.
+ *       which decides on a {@code Verdict}. {@code AccountCopy} then writes in three steps. {@code
+ *       LogCopy} appends the primary's entries unchanged, and fetches their messages with {@code
+ *       ContentCopy}. {@code RecordCopy} writes what the account has besides its log, and {@code
+ *       NameCopy} its names. These come last, so a first copy cannot be found by name before it has
+ *       its log. A record that is no account needs only {@code RecordCopy}.
  *   <li>It stores the time at which it began, if the primary's list was whole and everything has
  *       been compared.
  *   <li>It confirms the changes, so that the primary no longer lists them.
