@@ -9,6 +9,8 @@ import io.culver.mailbox.round.Round;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.store.Store;
 import io.culver.node.admin.account.AccountTopic;
+import io.culver.node.admin.account.PasswordTopic;
+import io.culver.node.admin.account.SettingsTopic;
 import io.culver.node.admin.attention.AttentionTopic;
 import io.culver.node.admin.cluster.ClusterTopic;
 import io.culver.node.admin.cluster.HealthCheck;
@@ -90,6 +92,8 @@ public final class MailboxNode implements AutoCloseable {
                     topic(HoldTopic.COMMANDS, it -> it.holds),
                     topic(EvidenceTopic.COMMANDS, MailboxNode::newEvidenceTopic),
                     topic(AccountTopic.COMMANDS, MailboxNode::newAccountTopic),
+                    topic(PasswordTopic.COMMANDS, MailboxNode::newPasswordTopic),
+                    topic(SettingsTopic.COMMANDS, MailboxNode::newSettingsTopic),
                     topic(DomainTopic.COMMANDS, it -> it.domains),
                     topic(AttentionTopic.COMMANDS, it -> AttentionTopic.of(it.core)),
                     topic(
@@ -289,14 +293,15 @@ public final class MailboxNode implements AutoCloseable {
     }
 
     private AccountTopic newAccountTopic() {
-        return AccountTopic.of(
-                core,
-                access,
-                expiry.expiry(),
-                transfers,
-                settings.passwordRules(),
-                walks.accounts(),
-                settings.retentions());
+        return AccountTopic.of(core, access.access(), transfers, walks.accounts());
+    }
+
+    private PasswordTopic newPasswordTopic() {
+        return PasswordTopic.of(core, access, transfers.files(), settings.passwordRules());
+    }
+
+    private SettingsTopic newSettingsTopic() {
+        return SettingsTopic.of(core, settings.retentions());
     }
 
     private HoldTopic newHoldTopic(SiteStore site) {

@@ -41,7 +41,7 @@ public record ChangeNameForm(
                 boolean noUtf8,
         @Argument(option = "--reset", text = "Returns to the form of the settings culver.names.")
                 boolean reset)
-        implements Operation<AccountTopic, ChangeNameForm.Result> {
+        implements Operation<SettingsTopic, ChangeNameForm.Result> {
 
     /** The account's own form; empty if it has that of the settings. */
     public record Result(Optional<Form> form) {}
@@ -59,7 +59,7 @@ public record ChangeNameForm(
     }
 
     @Override
-    public Result run(Call<AccountTopic> on) {
+    public Result run(Call<SettingsTopic> on) {
         if (sets() && reset) {
             throw new MailException(MailError.INVALID, "give either --reset or a form");
         }

@@ -28,9 +28,9 @@ public record ChangeOwnPassword(
         @Argument(text = "The new password.") Secret password,
         @Argument(text = OwnPassword.HELP) Optional<Secret> presentPassword,
         @Argument(text = "The token of the caller's login.") Secret token)
-        implements Operation<AccountTopic, LogIn.LoggedIn> {
+        implements Operation<PasswordTopic, LogIn.LoggedIn> {
     @Override
-    public LogIn.LoggedIn run(Call<AccountTopic> on) {
+    public LogIn.LoggedIn run(Call<PasswordTopic> on) {
         DirectoryEntry user = on.accounts().names().entry(account);
         var chosen = ChosenPassword.check(on, user, Optional.of(password), presentPassword);
         return new LogIn.LoggedIn(

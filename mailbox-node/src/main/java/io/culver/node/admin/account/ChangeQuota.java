@@ -33,7 +33,7 @@ public record ChangeQuota(
                 Optional<QuotaAmount> messages,
         @Argument(option = "--mailboxes", label = "COUNT", text = QuotaAmount.MAILBOXES)
                 Optional<QuotaAmount> mailboxes)
-        implements Warns, Operation<AccountTopic, AccountQuota> {
+        implements Warns, Operation<SettingsTopic, AccountQuota> {
 
     public ChangeQuota {
         var _ = QuotaAmount.settings(storage, messages, mailboxes);
@@ -54,7 +54,7 @@ public record ChangeQuota(
     }
 
     @Override
-    public AccountQuota run(Call<AccountTopic> on) {
+    public AccountQuota run(Call<SettingsTopic> on) {
         if (!settings().isEmpty()) {
             on.topic().settings().setQuota(account, settings());
         }

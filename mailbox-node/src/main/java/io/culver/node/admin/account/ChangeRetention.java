@@ -36,7 +36,7 @@ public record ChangeRetention(
                         text =
                                 "With 0d, to free a full disk: orders the erasure of the history and the deleted mail. They cannot be restored. Not with Cassandra.")
                 boolean now)
-        implements Operation<AccountTopic, ChangeRetention.Retained> {
+        implements Operation<SettingsTopic, ChangeRetention.Retained> {
 
     public ChangeRetention {
         if (now && period.flatMap(RetentionPeriod::duration).filter(Duration::isZero).isEmpty()) {
@@ -65,7 +65,7 @@ public record ChangeRetention(
     }
 
     @Override
-    public Retained run(Call<AccountTopic> on) {
+    public Retained run(Call<SettingsTopic> on) {
         MailSettings settings = on.topic().settings();
         period.filter(_ -> !on.caller().hasAllDomains())
                 .flatMap(RetentionPeriod::duration)
@@ -80,7 +80,7 @@ public record ChangeRetention(
     }
 
     /** In a cluster, backups and nodes with other clocks rely on the usual delays. */
-    private static void requireMayDrop(Call<AccountTopic> on) {
+    private static void requireMayDrop(Call<SettingsTopic> on) {
         if (!on.caller().hasAllDomains()) {
             throw new MailException(
                     MailError.PERMISSION_DENIED, "--now is for administrators of all domains");

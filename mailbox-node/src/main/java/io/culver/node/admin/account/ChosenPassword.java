@@ -16,10 +16,10 @@ import java.util.Optional;
  * @param demanded when it was demanded, if it was
  */
 record ChosenPassword(
-        Call<AccountTopic> on, DirectoryEntry user, Secret password, Optional<Instant> demanded) {
+        Call<PasswordTopic> on, DirectoryEntry user, Secret password, Optional<Instant> demanded) {
     /** Fails as {@link SetPassword} does for one account. */
     static ChosenPassword check(
-            Call<AccountTopic> on,
+            Call<PasswordTopic> on,
             DirectoryEntry user,
             Optional<Secret> password,
             Optional<Secret> presentPassword) {

@@ -9,6 +9,7 @@ import io.culver.model.NewAccount;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.StoredFile;
 import io.culver.node.frame.api.StoredFiles;
+import io.culver.node.frame.api.Topic;
 import io.culver.storage.WritePermit;
 import io.culver.transfer.InvalidInputException;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -39,7 +41,7 @@ final class FileRun implements AccountFile.Visitor {
                     MailError.OVER_QUOTA,
                     MailError.PERMISSION_DENIED);
 
-    private final Call<AccountTopic> on;
+    private final Call<? extends Needs> on;
     private final Step step;
     private final Refusals refusals;
     private final long lines;
@@ -49,6 +51,15 @@ final class FileRun implements AccountFile.Visitor {
 
     /** The line before which progress was last reported. */
     private long reported;
+
+    /** The objects that a run needs from its operation's topic. */
+    interface Needs extends Topic {
+        StoredFiles files();
+
+        NameForms forms();
+
+        Executor threads();
+    }
 
     /** What is done with each account. Called by several threads at once. */
     interface Step {
@@ -72,7 +83,7 @@ final class FileRun implements AccountFile.Visitor {
     }
 
     private FileRun(
-            Call<AccountTopic> on,
+            Call<? extends Needs> on,
             Step step,
             Refusals refusals,
             long lines,
@@ -91,7 +102,7 @@ final class FileRun implements AccountFile.Visitor {
      * @param domain of names without one
      */
     static FileOutcome run(
-            Call<AccountTopic> on,
+            Call<? extends Needs> on,
             StoredFile file,
             Optional<DomainSpelling> domain,
             Step step,

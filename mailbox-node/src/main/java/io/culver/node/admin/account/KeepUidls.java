@@ -33,7 +33,7 @@ public record KeepUidls(
                         text =
                                 "A message of INBOX by its UID, with its UIDL. UID= forgets a kept one.")
                 List<String> uidls)
-        implements Operation<AccountTopic, KeepUidls.Result> {
+        implements Operation<SettingsTopic, KeepUidls.Result> {
     private static final Pattern PAIR = Pattern.compile("([1-9][0-9]{0,9})=(.*)");
 
     public KeepUidls {
@@ -56,7 +56,7 @@ public record KeepUidls(
     }
 
     @Override
-    public Result run(Call<AccountTopic> on) {
+    public Result run(Call<SettingsTopic> on) {
         Map<Uid, String> kept = on.topic().uidls().keep(on.accounts().find(account), parsed());
         return new Result(
                 kept.size(),

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Sets the passwords of a file that the caller may set. */
 final class NewPasswords implements FileRun.Step {
-    private final Call<AccountTopic> on;
+    private final Call<PasswordTopic> on;
     private final long done;
     private final AtomicLong changed = new AtomicLong();
 
@@ -21,7 +21,7 @@ final class NewPasswords implements FileRun.Step {
      * @param done lines that an earlier attempt has worked on; their users may have chosen new
      *     passwords since
      */
-    NewPasswords(Call<AccountTopic> on, long done) {
+    NewPasswords(Call<PasswordTopic> on, long done) {
         this.on = on;
         this.done = done;
     }

@@ -9,13 +9,13 @@ import java.util.Optional;
 
 /** Collects the refused lines of a file: the first ones in memory, and all in a stored file. */
 final class Refusals implements AutoCloseable {
-    private final Call<AccountTopic> on;
+    private final Call<? extends FileRun.Needs> on;
     private final List<Refusal> first = new ArrayList<>();
     private Optional<StoredFiles.Writer> report = Optional.empty();
     private long octets;
     private long count;
 
-    Refusals(Call<AccountTopic> on) {
+    Refusals(Call<? extends FileRun.Needs> on) {
         this.on = on;
     }
 

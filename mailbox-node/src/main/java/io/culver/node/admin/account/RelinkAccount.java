@@ -22,9 +22,9 @@ import io.culver.node.frame.audit.AccessTrail;
         })
 public record RelinkAccount(
         @Argument(label = "NAME", text = "Login names.", repeats = true) LoginName account)
-        implements Operation<AccountTopic, Operation.Done> {
+        implements Operation<PasswordTopic, Operation.Done> {
     @Override
-    public Done run(Call<AccountTopic> on) {
+    public Done run(Call<PasswordTopic> on) {
         AccountId id = on.accounts().find(account);
         on.topic().leavers().relink(id);
         // Another password opens the account now.

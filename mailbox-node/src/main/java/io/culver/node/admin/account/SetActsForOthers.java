@@ -21,10 +21,10 @@ import io.culver.node.frame.api.Right;
 public record SetActsForOthers(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(label = "on|off", text = "Whether the user may.") Switch setting)
-        implements Operation<AccountTopic, Operation.Done> {
+        implements Operation<SettingsTopic, Operation.Done> {
 
     @Override
-    public Done run(Call<AccountTopic> on) {
+    public Done run(Call<SettingsTopic> on) {
         AccountId id = on.accounts().find(account);
         if (setting == Switch.ON) {
             on.topic().actingUsers().add(id);

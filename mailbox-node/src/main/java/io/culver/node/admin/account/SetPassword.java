@@ -54,7 +54,7 @@ public record SetPassword(
                                 "Removes the password. The user can log in by LDAP or by an access token.")
                 boolean none,
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
-        implements Warns, Operation<AccountTopic, SetPassword.Changed>, AsksForPassword {
+        implements Warns, Operation<PasswordTopic, SetPassword.Changed>, AsksForPassword {
 
     public SetPassword {
         Selection.check(
@@ -126,12 +126,12 @@ public record SetPassword(
     }
 
     @Override
-    public Changed run(Call<AccountTopic> on) {
+    public Changed run(Call<PasswordTopic> on) {
         return run(on, _ -> {});
     }
 
     @Override
-    public Changed run(Call<AccountTopic> on, Consumer<Changed> progress) {
+    public Changed run(Call<PasswordTopic> on, Consumer<Changed> progress) {
         if (from.isEmpty()) {
             DirectoryEntry entry = on.accounts().names().entry(account.orElseThrow());
             if (on.caller().owns(entry.account()) || presentPassword.isPresent()) {

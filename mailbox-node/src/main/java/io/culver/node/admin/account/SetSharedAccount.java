@@ -20,10 +20,10 @@ import io.culver.node.frame.api.Right;
 public record SetSharedAccount(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(label = "on|off", text = "Whether it belongs to no user.") Switch setting)
-        implements Operation<AccountTopic, Operation.Done> {
+        implements Operation<SettingsTopic, Operation.Done> {
 
     @Override
-    public Done run(Call<AccountTopic> on) {
+    public Done run(Call<SettingsTopic> on) {
         on.topic().settings().setShared(account, setting == Switch.ON);
         return new Done();
     }

@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
         text = "Shows an account with its aliases and its usage.")
 public record ShowAccount(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)
-        implements Operation<AccountTopic, ShowAccount.Shown> {
+        implements Operation<SettingsTopic, ShowAccount.Shown> {
 
     /** Whether the mail can be used. */
     public enum MailState {
@@ -114,7 +114,7 @@ public record ShowAccount(
     }
 
     @Override
-    public Shown run(Call<AccountTopic> on) {
+    public Shown run(Call<SettingsTopic> on) {
         DirectoryEntry entry = on.directory().find(account).orElseThrow(() -> unknown(on));
         AccountId id = entry.account();
         Optional<Unfinished> unfinished = unfinished(entry, on);
@@ -141,7 +141,7 @@ public record ShowAccount(
     }
 
     /** Only the operator's call reads all intents: panels ask for unknown names all the time. */
-    private MailException unknown(Call<AccountTopic> on) {
+    private MailException unknown(Call<SettingsTopic> on) {
         Optional<Intent> intent =
                 on.caller().isOperator() ? on.topic().intents().find(account) : Optional.empty();
         return new MailException(
@@ -150,7 +150,7 @@ public record ShowAccount(
                         + intent.map(it -> "; unfinished: " + Unfinished.of(it).text()).orElse(""));
     }
 
-    private static Optional<Unfinished> unfinished(DirectoryEntry entry, Call<AccountTopic> on) {
+    private static Optional<Unfinished> unfinished(DirectoryEntry entry, Call<SettingsTopic> on) {
         Optional<Intent> intent = on.topic().intents().find(entry.account());
         if (intent.isEmpty() && on.accounts().deletion().isHalfDeleted(entry)) {
             return Optional.of(
@@ -170,7 +170,7 @@ public record ShowAccount(
             boolean hasStandardStorage) {}
 
     /** Support needs the rest of an account most when its mail cannot be read. */
-    private static Mail mail(AccountId id, boolean mayBeClosed, Call<AccountTopic> on) {
+    private static Mail mail(AccountId id, boolean mayBeClosed, Call<SettingsTopic> on) {
         AccountOwners owners = on.topic().owners();
         try {
             MailState state =
