@@ -9,8 +9,6 @@ import io.culver.search.index.CancelledException;
 import io.culver.search.limits.SearchLimits;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,10 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Indexes accounts that got much new mail, so that the next query does not wait. While more
- * arrives, it waits, because large runs cost less and the processors have other work. If the log
- * cannot be read, retries with increasing delays. Best effort: the next query indexes what is
- * missing.
+ * Indexes accounts that got much new mail, so that the next query does not wait. It postpones a run
+ * while more mail arrives, because one large run costs less than many small ones. If the log cannot
+ * be read, it retries with increasing delays. Best effort: the next query indexes what is missing.
  */
 public final class EagerFollower {
     private static final Logger log = LoggerFactory.getLogger(EagerFollower.class);
@@ -40,7 +37,7 @@ public final class EagerFollower {
     /** Accounts to index, with the number of notifications since their last run. */
     private final Map<AccountId, Integer> due = new ConcurrentHashMap<>();
 
-    /** The number of accounts whose copies are being looked up. */
+    /** The number of accounts that have left {@link #due}, and wait for {@link #hasCopy}. */
     private final AtomicInteger checking = new AtomicInteger();
 
     /**
@@ -48,8 +45,7 @@ public final class EagerFollower {
      *
      * @param isEager false leaves all indexing to queries
      * @param isHere whether this node has an account's index
-     * @param hasCopy whether indexing would download the index first, which only a query is worth;
-     *     it may block
+     * @param hasCopy whether the store has a copy of an account's index; it may block
      * @param random keeps nodes that fail together from retrying together
      */
     public EagerFollower(
@@ -70,15 +66,17 @@ public final class EagerFollower {
     /**
      * Schedules a run for an account that got new mail.
      *
-     * @param isStandingIn whether the account may soon be at another node
+     * @param isStandingIn whether this node only replaces the account's own for a while; it then
+     *     begins no new index
      */
     public void advanced(AccountId account, boolean isStandingIn) {
         boolean isWanted = isEager && (!isStandingIn || isHere.test(account));
-        if (isWanted && !schedule(account, SearchLimits.FOLLOW_DELAY, 0)) {
-            Integer notices = due.computeIfPresent(account, (_, before) -> before + 1);
-            if (notices != null && notices == SearchLimits.NOTICES_MAX) {
-                follow(account, 0);
-            }
+        if (!isWanted || schedule(account, SearchLimits.FOLLOW_DELAY, 0)) {
+            return;
+        }
+        Integer notices = due.computeIfPresent(account, (_, before) -> before + 1);
+        if (notices != null && notices == SearchLimits.NOTICES_MAX) {
+            followNow(account, 0); // or steady mail would postpone the run for ever
         }
     }
 
@@ -96,6 +94,7 @@ public final class EagerFollower {
         }
     }
 
+    /** Only a query is worth the download of an index. */
     private boolean needsNoDownload(AccountId account) {
         return isHere.test(account) || !hasCopy.test(account);
     }
@@ -111,15 +110,20 @@ public final class EagerFollower {
         return isNew;
     }
 
-    /** Starts a run after the delay, or waits once more if there are further notifications. */
+    /**
+     * Starts a run after the delay, or waits once more if notifications have arrived meanwhile.
+     *
+     * @param notices the number of notifications so far
+     * @param failures the number of runs that have failed in a row
+     */
     private void followLater(AccountId account, int notices, Duration delay, int failures) {
         Runnable check =
                 () -> {
-                    int now = due.getOrDefault(account, 0);
-                    if (now == notices) {
-                        follow(account, failures);
-                    } else if (now > 0) {
-                        followLater(account, now, delay, failures);
+                    int noticesNow = due.getOrDefault(account, 0);
+                    if (noticesNow == notices) {
+                        followNow(account, failures);
+                    } else if (noticesNow > 0) {
+                        followLater(account, noticesNow, delay, failures);
                     }
                 };
         try {
@@ -129,28 +133,30 @@ public final class EagerFollower {
         }
     }
 
-    private void follow(AccountId account, int failures) {
+    /** Returns at once, as the timer must not block. */
+    private void followNow(AccountId account, int failures) {
         checking.incrementAndGet();
         due.remove(account);
-        var _ =
-                CompletableFuture.supplyAsync(
-                                () -> needsNoDownload(account), Thread::startVirtualThread)
-                        .whenComplete((_, _) -> checking.decrementAndGet())
-                        .thenCompose(isWanted ->
-                                isWanted
-                                        ? follower.start(account)
-                                        : CompletableFuture.completedFuture(ModSeq.ZERO))
-                        .whenComplete((_, failure) -> {
-                            if (failure != null) {
-                                failed(
-                                        account,
-                                        Objects.requireNonNullElse(failure.getCause(), failure),
-                                        failures + 1);
-                            }
-                        });
+        Thread.startVirtualThread(() -> checkAndFollow(account, failures));
     }
 
-    private void failed(AccountId account, Throwable failure, int failures) {
+    private void checkAndFollow(AccountId account, int failures) {
+        try {
+            boolean isWanted;
+            try {
+                isWanted = needsNoDownload(account);
+            } finally {
+                checking.decrementAndGet();
+            }
+            if (isWanted) {
+                follower.follow(account);
+            }
+        } catch (RuntimeException failure) {
+            failed(account, failure, failures + 1);
+        }
+    }
+
+    private void failed(AccountId account, RuntimeException failure, int failures) {
         if (timer.isShutdown()) {
             return; // stopping: the next start resumes
         }

@@ -115,6 +115,11 @@ public final class LogFollower implements AutoCloseable {
         return running.computeIfAbsent(account, this::submit);
     }
 
+    /** As {@link #start}, but waits for the run, and throws its failure. */
+    void follow(AccountId account) {
+        var _ = new Cancellation().await(start(account));
+    }
+
     /** The number of accounts whose long runs wait for others. */
     int waiting() {
         return runs.waiting();
