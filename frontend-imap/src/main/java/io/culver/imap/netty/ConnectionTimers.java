@@ -17,9 +17,7 @@ import java.util.function.Consumer;
  */
 final class ConnectionTimers {
 
-    /**
-     * Looks at a client within the time of autologout. A timer for each command would cost more.
-     */
+    /** The number of checks in one autologout period. A timer for each command would cost more. */
     private static final int CHECKS = 15;
 
     private final EventExecutor eventLoop;

@@ -17,37 +17,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
-/** The capability for the vacation response, which is the console's absence note. RFC 8621 §8 */
+/**
+ * The capability for the vacation response. An account has exactly one, which the console calls the
+ * absence note. RFC 8621 §8
+ */
 public final class Vacations {
     public static final String CAPABILITY = "urn:ietf:params:jmap:vacationresponse";
-    private static final String MUTABLE = "isEnabled fromDate toDate subject textBody htmlBody";
     public static final Map<String, Function<MailCall, JsonNode>> METHODS =
-            Map.of(
-                    "VacationResponse/get",
-                    it -> of(it.request().user()).get(it, "id " + MUTABLE),
-                    "VacationResponse/set",
-                    Vacations::set);
+            Map.of("VacationResponse/get", Vacations::get, "VacationResponse/set", Vacations::set);
+
+    /** The properties that a client may change: all but the id. */
+    private static final String MUTABLE = "isEnabled fromDate toDate subject textBody htmlBody";
 
     private Vacations() {}
 
     public static FewObjects of(UserServices user) {
-        VacationResponse it = user.vacation();
-        return new FewObjects(List.of(json(it)), HashedState.of(it));
+        VacationResponse vacation = user.vacation();
+        return new FewObjects(List.of(json(vacation)), HashedState.of(vacation));
     }
 
-    private static ObjectNode json(VacationResponse it) {
-        Function<String, JsonNode> text =
-                value -> Ijson.text(Optional.of(value).filter(given -> !given.isEmpty()));
+    private static ObjectNode json(VacationResponse vacation) {
         return Ijson.object()
                 .put("id", "singleton")
-                .put("isEnabled", it.isOn())
-                .put("fromDate", it.from().map(Instant::toString).orElse(null))
-                .put("toDate", it.until().map(Instant::toString).orElse(null))
-                .<ObjectNode>set("subject", text.apply(it.subject()))
-                .<ObjectNode>set("textBody", text.apply(it.text()))
-                .set("htmlBody", text.apply(it.html()));
+                .put("isEnabled", vacation.isOn())
+                .put("fromDate", vacation.from().map(Instant::toString).orElse(null))
+                .put("toDate", vacation.until().map(Instant::toString).orElse(null))
+                .<ObjectNode>set("subject", textOrNull(vacation.subject()))
+                .<ObjectNode>set("textBody", textOrNull(vacation.text()))
+                .set("htmlBody", textOrNull(vacation.html()));
+    }
+
+    private static JsonNode textOrNull(String text) {
+        return Ijson.text(text.isEmpty() ? Optional.empty() : Optional.of(text));
+    }
+
+    private static JsonNode get(MailCall call) {
+        return of(call.request().user()).get(call, "id " + MUTABLE);
     }
 
     private static JsonNode set(MailCall call) {
@@ -60,24 +66,30 @@ public final class Vacations {
         });
         results.updateEach((id, patch) -> {
             ObjectNode old = before.find(id).orElseThrow(SetError::notFound);
-            ObjectNode changed = patch.differences(old);
-            WrongProperties wrong = new WrongProperties().allow(new Given(id, changed), MUTABLE);
-            var it = new Given(id, old.deepCopy().setAll(changed));
-            UnaryOperator<String> text = name -> wrong.find(it, name, Given::text).orElse("");
-            var note =
-                    new VacationResponse(
-                            wrong.read(it.get("isEnabled"), Given::bool).orElse(false),
-                            text.apply("subject"),
-                            text.apply("textBody"),
-                            text.apply("htmlBody"),
-                            wrong.find(it, "fromDate", Given::utcDate),
-                            wrong.find(it, "toDate", Given::utcDate));
-            wrong.refuse();
-            return PatchObject.differing(json(user.setVacation(note)), it.json());
+            ObjectNode changes = patch.differences(old);
+            var wanted = new Given(id, old.deepCopy().setAll(changes));
+            VacationResponse stored = user.setVacation(parse(wanted, new Given(id, changes)));
+            // The response has what the server has stored otherwise than wanted. RFC 8620 §5.3
+            return PatchObject.differing(json(stored), wanted.json());
         });
         results.destroyEach(id -> {
             throw before.find(id).isPresent() ? singleton : SetError.notFound();
         });
         return call.changed(Optional.of(before.state()), of(user).state(), results);
+    }
+
+    /** Fails with one error that names all properties that are invalid, or must not change. */
+    private static VacationResponse parse(Given wanted, Given changes) {
+        WrongProperties wrong = new WrongProperties().allow(changes, MUTABLE);
+        var vacation =
+                new VacationResponse(
+                        wrong.read(wanted.get("isEnabled"), Given::bool).orElse(false),
+                        wrong.find(wanted, "subject", Given::text).orElse(""),
+                        wrong.find(wanted, "textBody", Given::text).orElse(""),
+                        wrong.find(wanted, "htmlBody", Given::text).orElse(""),
+                        wrong.find(wanted, "fromDate", Given::utcDate),
+                        wrong.find(wanted, "toDate", Given::utcDate));
+        wrong.refuse();
+        return vacation;
     }
 }

@@ -62,7 +62,7 @@ public final class RetentionLimits {
     public static final Duration SWEEP_START = Duration.ofMinutes(5);
 
     /**
-     * Time between two slices of the directory, the same on all nodes. A round takes 5 hours and 41
+     * Time between two slices of the directory, the same on all nodes. A cycle takes 5 hours and 41
      * minutes, which does not divide a day: a node that runs at the same hours each day reaches
      * other slices.
      */
@@ -89,7 +89,7 @@ public final class RetentionLimits {
     /** Accounts that a node counts before it estimates the size of its share. */
     public static final int SWEEP_SAMPLE = 5_000;
 
-    /** Accounts after which a round of sweeping logs its progress. */
+    /** Accounts after which a cycle of sweeping logs its progress. */
     public static final int SWEEP_REPORT = 10_000;
 
     private RetentionLimits() {}

@@ -33,9 +33,12 @@ import org.slf4j.LoggerFactory;
  * Sweeps all accounts periodically, deleting data beyond its retention. Accounts that change sweep
  * themselves; this reaches the others, and removes deleted accounts whose retention has ended.
  *
- * <p>The clock says which slice of the directory is next, and each slice has one node. So nothing
- * is stored, and a node reads only its share. While nodes change, a slice may be swept twice, which
- * does no harm, or wait for the next round.
+ * <p>Time is divided into <em>steps</em> of {@link RetentionLimits#SWEEP_STEP}. The steps belong to
+ * the slices of the directory in rotation, and each slice belongs to one node. So nothing is
+ * stored, and a node reads only its share. One pass of the {@link Round} does the work of one step.
+ *
+ * <p>A <em>cycle</em> has one step for each slice; metrics and log lines call it a round. While
+ * nodes change, a slice may be swept twice, which does no harm, or wait for the next cycle.
  */
 public final class SweepRounds {
     private static final Logger log = LoggerFactory.getLogger(SweepRounds.class);
@@ -49,7 +52,7 @@ public final class SweepRounds {
     private final Duration interval;
     private final Counter checked;
     private final Counter failures;
-    private final Counter rounds;
+    private final Counter cycles;
     private final MeterRegistry meters;
 
     /** The step in which this node last swept each slice. */
@@ -58,21 +61,19 @@ public final class SweepRounds {
     /** The number of accounts in each slice when this node last listed it. */
     private final Map<DirectorySlice, Long> sizes = new HashMap<>();
 
-    /** Unknown until this node's slices are counted. */
+    /** The value of the gauge {@code culver_accounts}; absent until the first count. */
     private Optional<AtomicLong> accounts = Optional.empty();
 
     private Progress progress = new Progress();
 
-    /** The step that the next pass takes; absent before the first pass. */
-    private Optional<Long> next = Optional.empty();
+    /** Absent before the first pass. */
+    private Optional<Long> nextStep = Optional.empty();
 
-    private long taken;
+    private long finishedSteps;
 
     /**
-     * Creates the task without starting it.
-     *
      * @param sweeper sweeps an account of this node, and returns whether anything was due
-     * @param interval between two accounts
+     * @param interval the pause between two accounts
      */
     public SweepRounds(
             AccountDirectory directory,
@@ -95,36 +96,31 @@ public final class SweepRounds {
                         .description("Accounts that were swept")
                         .register(meters);
         failures = meters.counter("culver_sweeper_failures_total");
-        rounds =
+        cycles =
                 Counter.builder("culver_sweeper_rounds_total")
                         .description("Completed rounds over all accounts")
                         .register(meters);
     }
 
-    /** Each pass takes one step of the clock. */
     public Round round() {
-        return Round.every(RetentionLimits.SWEEP_STEP, "sweep", this::takeNext)
+        return Round.every(RetentionLimits.SWEEP_STEP, "sweep", this::sweepNextStep)
                 .firstAfter(RetentionLimits.SWEEP_START);
     }
 
-    private void takeNext(Pass pass) {
-        long step = next.orElseGet(this::stepNow);
+    private void sweepNextStep(Pass pass) {
+        long step = nextStep.orElseGet(this::stepNow);
         pass.mayTake(RetentionLimits.SWEEP_STEP.multipliedBy(DirectorySlice.COUNT / 4));
         pass.fallsBehind(RetentionLimits.SWEEP_STEP.multipliedBy(stepNow() - step));
-        take(step, pass);
-        if (++taken % DirectorySlice.COUNT == 0) {
-            rounds.increment();
+        sweepUpTo(step, pass);
+        if (++finishedSteps % DirectorySlice.COUNT == 0) {
+            cycles.increment();
             progress.log("Swept all accounts");
             progress = new Progress();
         }
-        long following = adjusted(step + 1);
-        next = Optional.of(following);
-        pass.nextAfter(
-                Duration.ofMillis(
-                        Math.max(
-                                0,
-                                following * RetentionLimits.SWEEP_STEP.toMillis()
-                                        - clock.millis())));
+        long next = alignWithClock(step + 1);
+        nextStep = Optional.of(next);
+        long beginMillis = next * RetentionLimits.SWEEP_STEP.toMillis();
+        pass.nextAfter(Duration.ofMillis(Math.max(0, beginMillis - clock.millis())));
     }
 
     /** The number of steps since 1970. */
@@ -133,10 +129,10 @@ public final class SweepRounds {
     }
 
     /**
-     * The step to take instead of this one. A node that is late leaves out no slice, only whole
-     * rounds.
+     * Returns this step, unless it is far from the clock. A node that is late skips only whole
+     * cycles, so that it misses no slice.
      */
-    private long adjusted(long step) {
+    private long alignWithClock(long step) {
         long late = stepNow() - step;
         if (late >= 0) {
             long skipped = late - late % DirectorySlice.COUNT;
@@ -149,8 +145,11 @@ public final class SweepRounds {
         return step;
     }
 
-    /** Sweeps the slice of a step, and recent ones that another node or process may have left. */
-    private void take(long step, Pass pass) {
+    /**
+     * Sweeps this node's slices of this step and of recent ones, each once. It may have got a
+     * recent one from another node, or have started since.
+     */
+    private void sweepUpTo(long step, Pass pass) {
         SweepShare share = pass.share();
         tryListing(() -> countAccounts(share));
         for (long past = step - RetentionLimits.SWEEP_CATCH_UP; past <= step; past++) {
@@ -163,23 +162,21 @@ public final class SweepRounds {
 
     /** Removes the accounts of a slice that were deleted long ago, and sweeps the others. */
     public void sweep(DirectorySlice slice, SweepShare share, Pause pause) {
-        tryListing(() ->
-                directory.forEachDeletion(
-                        slice,
-                        it -> {
-                            if (!share.leftOut().test(it.entry().account())) {
-                                removeIfDue(it, pause);
-                            }
-                        }));
-        tryListing(() ->
-                list(
-                        slice,
-                        account -> {
-                            if (!share.leftOut().test(account)) {
-                                progress.count(sweep(account));
-                                pause.forAbout(interval);
-                            }
-                        }));
+        Consumer<Deletion> remove =
+                deletion -> {
+                    if (!share.leftOut().test(deletion.entry().account())) {
+                        removeIfDue(deletion, pause);
+                    }
+                };
+        Consumer<AccountId> sweep =
+                account -> {
+                    if (!share.leftOut().test(account)) {
+                        progress.count(sweepAccount(account));
+                        pause.forAbout(interval);
+                    }
+                };
+        tryListing(() -> directory.forEachDeletion(slice, remove));
+        tryListing(() -> list(slice, sweep));
     }
 
     private void tryListing(Runnable listing) {
@@ -196,8 +193,9 @@ public final class SweepRounds {
     }
 
     /**
-     * Lists the slices that are new to this node, as it may sweep them only hours later. Of a large
-     * directory it lists a sample, and estimates the rest until that is swept.
+     * Sets the gauge of this node's accounts. It counts new slices at once, as their sweep may be
+     * hours away. In a large directory it counts a sample, and assumes its average for the other
+     * slices.
      */
     private void countAccounts(SweepShare share) {
         List<DirectorySlice> own = DirectorySlice.ALL.stream().filter(share.slices()).toList();
@@ -252,7 +250,7 @@ public final class SweepRounds {
         }
     }
 
-    private boolean sweep(AccountId account) {
+    private boolean sweepAccount(AccountId account) {
         checked.increment();
         try {
             return peers.belongsElsewhere(account) ? peers.sweep(account) : sweeper.test(account);
@@ -266,7 +264,7 @@ public final class SweepRounds {
         }
     }
 
-    /** The progress of a round. */
+    /** The progress of a cycle. */
     private static final class Progress {
         private long accounts;
         private long swept;

@@ -6,15 +6,12 @@ import io.culver.http.console.frame.Visit;
 import io.culver.http.console.text.Words;
 import io.culver.model.LoginName;
 import io.culver.node.admin.account.ShowAccount;
-import io.culver.node.admin.account.Switch;
 import io.culver.node.admin.login.ListAppPasswords;
 import io.culver.node.admin.login.RevokeAppPassword;
 import io.culver.node.admin.mailbox.ChangeSender;
-import io.culver.node.admin.mailbox.Grantee;
 import io.culver.node.admin.mailbox.KeyedRight;
 import io.culver.node.admin.mailbox.ListShares;
 import io.culver.node.admin.mailbox.RevokeRight;
-import io.culver.node.admin.mailbox.RightLetters;
 import io.culver.node.admin.mailbox.Share;
 import io.culver.node.admin.mailbox.ShareMailbox;
 import io.culver.node.admin.safety.AccessSetting;
@@ -36,14 +33,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A way to an account's mail that outlasts a new password and the end of all sessions.
+ * A way to an account's mail that outlasts a new password and the end of all sessions, such as an
+ * app password, a filter or a share. The console lists these, each with a button that revokes it.
  *
- * @param id names it in a form
+ * <p>Most are revoked by name. A {@link KeyedRight} is revoked by id: it is part of a JMAP
+ * identity, or the caller may not see its holder's name.
+ *
+ * @param id identifies it in a form
  * @param isAllowed whether the caller may revoke it
  */
 public record Revocable(String id, Content text, Operation<?, ?> revocation, boolean isAllowed) {
     /**
-     * What the caller can see of an account.
+     * Those of an account that the caller can see.
      *
      * @param isComplete false if filters or shares are left out
      */
@@ -66,20 +67,20 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
     }
 
     static Stream<Revocable> of(AccessSetting kind, Visit visit, ListShares.Listed listed) {
-        Stream<Revocable> keyed =
+        Stream<Revocable> byId =
                 listed.keyed().stream()
                         .filter(it -> kindOf(it) == kind)
-                        .map(it -> keyed(visit, it));
+                        .map(it -> revokedById(visit, it));
         return switch (kind) {
             case APP_PASSWORD -> appPasswords(visit).stream();
             case FILTER ->
                     visit.may(ListRules.class)
                             ? Stream.concat(absence(visit).stream(), filters(visit).stream())
                             : Stream.empty();
-            case IDENTITY -> keyed;
+            case IDENTITY -> byId;
             case SENDER ->
-                    Stream.concat(keyed, listed.senders().stream().map(it -> sender(visit, it)));
-            case SHARE -> Stream.concat(keyed, named(listed).map(it -> share(visit, it)));
+                    Stream.concat(byId, listed.senders().stream().map(it -> sender(visit, it)));
+            case SHARE -> Stream.concat(byId, sharesByName(listed).map(it -> share(visit, it)));
             case SUPPORT_CONSENT -> consent(visit).stream();
         };
     }
@@ -91,8 +92,18 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
         return right.mailbox().isPresent() ? AccessSetting.SHARE : AccessSetting.SENDER;
     }
 
-    private static Stream<Share> named(ListShares.Listed listed) {
-        return listed.given().stream().filter(it -> !it.negative() && !hasKey(it, listed));
+    /** Leaves out negative shares, which take rights away. */
+    private static Stream<Share> sharesByName(ListShares.Listed listed) {
+        return listed.given().stream().filter(it -> !it.negative() && !isRevokedById(it, listed));
+    }
+
+    /** Whether the share is also listed as a {@link KeyedRight}, and would appear twice. */
+    private static boolean isRevokedById(Share share, ListShares.Listed listed) {
+        boolean hasNoVisibleHolder =
+                share.anyone() || share.with().value().endsWith(Access.HIDDEN.value());
+        return hasNoVisibleHolder
+                && listed.keyed().stream()
+                        .anyMatch(it -> it.mailbox().equals(Optional.of(share.mailbox())));
     }
 
     private static Optional<Revocable> consent(Visit visit) {
@@ -103,7 +114,7 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
                 .map(text -> new Revocable("consent", text, withdrawal, visit.isOwn()));
     }
 
-    /** What tells its button from others, for a screen reader. */
+    /** The text by which a screen reader distinguishes its button from the others. */
     public Optional<String> about(Words words) {
         return switch (revocation) {
             case ChangeSender it -> Optional.of(it.user().value());
@@ -132,16 +143,9 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
         return all;
     }
 
-    /** An intruder's note can tell each sender to write or pay elsewhere. */
+    /** The vacation reply: an intruder can use it to direct senders' mail or payments elsewhere. */
     static Optional<Revocable> absence(Visit visit) {
-        var off =
-                new SetAbsence(
-                        visit.account(),
-                        Switch.OFF,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty());
+        var off = SetAbsence.off(visit.account());
         return Optional.of(visit.run(new ShowAbsence(visit.account())))
                 .filter(Absence::on)
                 .map(it -> it.text() + it.html().map(html -> " / HTML: " + html).orElse(""))
@@ -149,7 +153,9 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
                 .map(text -> new Revocable("absence", text, off, visit.may(SetAbsence.class)));
     }
 
-    /** All rules, as one that files or marks mail can hide it, too. */
+    /**
+     * Lists every rule, because even one that only files or marks mail can hide it from the user.
+     */
     private static List<Revocable> filters(Visit visit) {
         Words words = visit.words();
         ListRules.Listed filters = visit.run(new ListRules(visit.account()));
@@ -162,9 +168,11 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
                             new RemoveRule(visit.account(), it.id()),
                             visit.may(RemoveRule.class)));
         }
-        if (filters.ownScript().isPresent()
-                || (filters.edited() && filters.running())
-                || !filters.otherForwards().isEmpty()) {
+        boolean hasMoreThanRules =
+                filters.ownScript().isPresent()
+                        || (filters.edited() && filters.running())
+                        || !filters.otherForwards().isEmpty();
+        if (hasMoreThanRules) {
             Content text =
                     filters.otherForwards().isEmpty()
                             ? words.say("lock-out.script")
@@ -201,22 +209,11 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
                         "history.shared",
                         it.mailbox(),
                         new Sentences(words).grantee(it.user(), it.group())),
-                new ShareMailbox(
-                        visit.account(),
-                        it.mailbox(),
-                        it.with(),
-                        new RightLetters(""),
-                        Optional.empty()),
+                ShareMailbox.removal(visit.account(), it.mailbox(), it.with()),
                 visit.may(ShareMailbox.class));
     }
 
-    private static boolean hasKey(Share share, ListShares.Listed listed) {
-        return (share.anyone() || share.with().value().endsWith(Access.HIDDEN.value()))
-                && listed.keyed().stream()
-                        .anyMatch(it -> it.mailbox().equals(Optional.of(share.mailbox())));
-    }
-
-    private static Revocable keyed(Visit visit, KeyedRight right) {
+    private static Revocable revokedById(Visit visit, KeyedRight right) {
         Words words = visit.words();
         Content text =
                 right.field()
@@ -235,8 +232,7 @@ public record Revocable(String id, Content text, Operation<?, ?> revocation, boo
         return new Revocable(
                 "sender " + user,
                 visit.words().say("sharing.sender", user),
-                new ChangeSender(
-                        visit.account(), new Grantee(user.value()), true, Optional.empty()),
+                ChangeSender.removal(visit.account(), user),
                 visit.may(ChangeSender.class));
     }
 }

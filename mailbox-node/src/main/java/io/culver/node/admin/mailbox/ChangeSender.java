@@ -45,6 +45,10 @@ public record ChangeSender(
      */
     public record Changed(boolean wasNoSender) {}
 
+    public static ChangeSender removal(LoginName account, LoginName user) {
+        return new ChangeSender(account, new Grantee(user.value()), true, Optional.empty());
+    }
+
     @Override
     public Audit audit() {
         return Audit.of(remove ? "remove-sender" : "add-sender")

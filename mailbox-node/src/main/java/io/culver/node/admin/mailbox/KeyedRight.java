@@ -40,8 +40,7 @@ public record KeyedRight(String key, Optional<MailboxName> mailbox, Optional<Str
         }
         for (LoginName user :
                 topic.delegates().given(own.account()).stream().filter(isHidden).toList()) {
-            var change =
-                    new ChangeSender(account, new Grantee(user.value()), true, Optional.empty());
+            var change = ChangeSender.removal(account, user);
             all.put(
                     new KeyedRight(
                             key(own.account() + " " + user), Optional.empty(), Optional.empty()),
@@ -50,13 +49,7 @@ public record KeyedRight(String key, Optional<MailboxName> mailbox, Optional<Str
         for (MailboxState mailbox : state.mailboxes()) {
             for (Share it : Share.allOf(mailbox)) {
                 if (!it.negative() && isHidden.test(it.with().name())) {
-                    var change =
-                            new ShareMailbox(
-                                    account,
-                                    mailbox.name(),
-                                    it.with(),
-                                    new RightLetters(""),
-                                    Optional.empty());
+                    var change = ShareMailbox.removal(account, mailbox.name(), it.with());
                     all.put(
                             new KeyedRight(
                                     key(mailbox.id() + " " + it.with()),

@@ -52,6 +52,11 @@ public record ShareMailbox(
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
         implements Operation<MailboxTopic, Operation.Done> {
 
+    /** Takes all rights away. */
+    public static ShareMailbox removal(LoginName account, MailboxName mailbox, Grantee with) {
+        return new ShareMailbox(account, mailbox, with, new RightLetters(""), Optional.empty());
+    }
+
     @Override
     public Done run(Call<MailboxTopic> on) {
         var mailboxes = new Mailboxes(on, account);

@@ -48,6 +48,13 @@ public record SetAbsence(
     /** Later years have five digits, and so would not sort. */
     private static final Instant END_OF_TIMES = Instant.parse("9999-12-31T23:59:59Z");
 
+    /** Switches the reply off, and keeps its subject and text. */
+    public static SetAbsence off(LoginName account) {
+        Optional<String> unchanged = Optional.empty();
+        Optional<Instant> noTime = Optional.empty();
+        return new SetAbsence(account, Switch.OFF, unchanged, unchanged, noTime, noTime);
+    }
+
     @Override
     public Absence run(Call<SieveTopic> on) {
         var scripts = new StoredScripts(on, account);

@@ -14,7 +14,6 @@ import io.culver.node.feature.hold.store.Hold;
 import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.feature.hold.store.MatterName;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,40 +26,52 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Finds the accounts that a matter may keep, also deleted ones. A domain's matter keeps only the
- * domain's.
+ * Finds by name the accounts that a matter may put under legal hold, including deleted ones. The
+ * matter of a domain finds only accounts of that domain.
  */
 record NamedAccounts(
         AccountDirectory directory, NameForms forms, Accounts accounts, VisibleMatters matters) {
-    /** Fails as {@link NameChoice#choose}. */
+    /**
+     * Fails as {@link NameChoice#choose}.
+     *
+     * @param ids choose among the accounts that have had the same name
+     */
     Map<AccountId, LoginName> find(MatterName matter, List<LoginName> names, List<String> ids) {
-        // The living go first, so that an account which is being deleted is found at least once.
+        // In this order, an account that is being deleted meanwhile is found at least once.
+        Map<LoginName, DirectoryEntry> living = findLiving(matter, names);
+        List<Deletion> deleted = findDeleted(matter, names);
+        Function<LoginName, List<Candidate>> candidates =
+                name -> candidates(matter, name, Optional.ofNullable(living.get(name)), deleted);
+        names.forEach(it -> requireIdIfGivenUp(it, candidates.apply(it), ids));
+        String unknown =
+                "no account" + matter.domain().map(it -> " of " + it).orElse("") + " has the name";
+        return NameChoice.choose(names, ids, candidates, unknown);
+    }
+
+    private Map<LoginName, DirectoryEntry> findLiving(MatterName matter, List<LoginName> names) {
         Map<LoginName, DirectoryEntry> living = new HashMap<>();
-        Set<LoginName> wanted = new HashSet<>();
         for (LoginName name : names) {
             directory
                     .find(name)
-                    .filter(it -> isIn(matter, it))
+                    .filter(it -> isInDomainOf(matter, it))
                     .ifPresent(it -> living.put(name, it));
-            wanted.addAll(forms.of(name));
         }
-        List<Deletion> deleted = new ArrayList<>(directory.findDeletions(wanted));
-        deleted.removeIf(it -> !isKnown(matter, it));
-        deleted.removeIf(it ->
-                matter.domain().isPresent()
-                        && accounts.deletion().former().contains(it.entry().account()));
-        String unknown =
-                "no account" + matter.domain().map(it -> " of " + it).orElse("") + " has the name";
-        Function<LoginName, List<Candidate>> known =
-                name -> candidates(matter, name, Optional.ofNullable(living.get(name)), deleted);
-        names.forEach(it -> requireNoFormerHolder(it, known.apply(it), ids));
-        return NameChoice.choose(names, ids, known, unknown);
+        return living;
+    }
+
+    private List<Deletion> findDeleted(MatterName matter, List<LoginName> names) {
+        Set<LoginName> spellings = new HashSet<>();
+        names.forEach(it -> spellings.addAll(forms.of(it)));
+        return directory.findDeletions(spellings).stream()
+                .filter(it -> isVisible(matter, it) && !isOfFormerCustomer(matter, it))
+                .toList();
     }
 
     /**
-     * A customer could rename the account that an order means, and give its name to an empty one.
+     * Requires an id if another account once had the name. Otherwise a customer could evade a hold
+     * by renaming the account, and giving its name to an empty one.
      */
-    private void requireNoFormerHolder(LoginName name, List<Candidate> known, List<String> ids) {
+    private void requireIdIfGivenUp(LoginName name, List<Candidate> known, List<String> ids) {
         boolean isChosen = known.stream().anyMatch(it -> ids.contains(it.id().toString()));
         if (!known.isEmpty() && !isChosen && accounts.wasGivenUp(forms.of(name))) {
             throw new MailException(
@@ -78,14 +89,14 @@ record NamedAccounts(
         Map<AccountId, Candidate> found = new LinkedHashMap<>();
         living.ifPresent(
                 it -> found.put(it.account(), new Candidate(it.account(), it.login(), "in use")));
-        List<LoginName> spelled = forms.of(name);
+        List<LoginName> spellings = forms.of(name);
         for (Deletion it : deleted) {
             DirectoryEntry entry = it.entry();
-            if (!Collections.disjoint(spelled, entry.names())) {
+            if (!Collections.disjoint(spellings, entry.names())) {
                 String remark =
                         accounts.deletion().isRestorable(it)
                                 ? "deleted " + it.time().truncatedTo(ChronoUnit.SECONDS)
-                                : "deleted for good" + keptBy(matter, entry.account());
+                                : "deleted for good" + firstHold(matter, entry.account());
                 found.putIfAbsent(
                         entry.account(), new Candidate(entry.account(), entry.login(), remark));
             }
@@ -93,8 +104,8 @@ record NamedAccounts(
         return List.copyOf(found.values());
     }
 
-    /** An erased account has no time of deletion, so its first hold tells it from others. */
-    private String keptBy(MatterName matter, AccountId account) {
+    /** An erased account has no time of deletion, so its first hold distinguishes it. */
+    private String firstHold(MatterName matter, AccountId account) {
         return matters.holdsKnownIn(matter, account).stream()
                 .min(Comparator.comparing(Hold::placed))
                 .map(it ->
@@ -103,13 +114,22 @@ record NamedAccounts(
                 .orElse("");
     }
 
-    private boolean isIn(MatterName matter, DirectoryEntry entry) {
+    private boolean isInDomainOf(MatterName matter, DirectoryEntry entry) {
         return matter.domain().isEmpty() || matter.domain().equals(forms.domainOf(entry.login()));
     }
 
-    /** That an erased account is still there would tell a domain of somebody else's hold. */
-    private boolean isKnown(MatterName matter, Deletion deletion) {
-        if (!isIn(matter, deletion.entry())) {
+    /** Whether the account was deleted with an earlier domain of the same name. */
+    private boolean isOfFormerCustomer(MatterName matter, Deletion deletion) {
+        return matter.domain().isPresent()
+                && accounts.deletion().former().contains(deletion.entry().account());
+    }
+
+    /**
+     * Hides erased accounts from a domain, unless one of its own matters holds them. Only a hold
+     * keeps an erased account, so showing it would reveal somebody else's hold.
+     */
+    private boolean isVisible(MatterName matter, Deletion deletion) {
+        if (!isInDomainOf(matter, deletion.entry())) {
             return false;
         }
         if (matter.domain().isEmpty() || accounts.deletion().isRestorable(deletion)) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
+import io.culver.node.feature.past.history.PastLimits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,15 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class RemovalsTest {
-    private final Removals removals = new Removals(100);
+    private static final int LARGE = 100;
+
+    /** The pause, in seconds, after which a large count is due. */
+    private static final long QUIET = Removals.QUIET.toSeconds();
+
+    /** The longer pause after which a small count is forgotten. */
+    private static final long FORGOTTEN = PastLimits.LOSS_PAUSE.toSeconds();
+
+    private final Removals removals = new Removals(LARGE);
 
     private void remove(int account, long messages, long second) {
         Instant time = Instant.ofEpochSecond(second);
@@ -29,31 +38,39 @@ class RemovalsTest {
 
     @Test
     void addsUpUntilAPause() {
+        long later = FORGOTTEN - 1;
         remove(1, 60, 0);
-        remove(2, 99, 0);
-        assertEquals(List.of(), dueAt(200));
-        remove(1, 60, 200);
-        assertEquals(List.of(), dueAt(260));
-        assertEquals(List.of(120L), dueAt(261));
-        assertEquals(List.of(), dueAt(301));
-        remove(2, 1, 302);
-        assertEquals(List.of(), dueAt(400));
+        remove(2, LARGE - 1, 0);
+        assertEquals(List.of(), dueAt(later));
+        remove(1, 60, later);
+        assertEquals(List.of(), dueAt(later + QUIET));
+        assertEquals(List.of(120L), dueAt(later + QUIET + 1));
+        assertEquals(List.of(), dueAt(later + QUIET + 2), "an account is due once");
+    }
+
+    @Test
+    void forgetsASmallCountAfterALongPause() {
+        long later = FORGOTTEN + 1;
+        remove(1, LARGE - 1, 0);
+        assertEquals(List.of(), dueAt(later));
+        remove(1, 1, later);
+        assertEquals(List.of(), dueAt(later + QUIET + 1));
     }
 
     @Test
     void doesNotWaitForEverForAPause() {
         long end = Removals.LONGEST_WAIT.toSeconds();
-        remove(1, 100, 0);
+        remove(1, LARGE, 0);
         remove(1, 1, end);
         assertEquals(List.of(), dueAt(end));
-        assertEquals(List.of(101L), dueAt(end + 1));
+        assertEquals(List.of(LARGE + 1L), dueAt(end + 1));
     }
 
     @Test
     void countsForABoundedNumberOfAccounts() {
         for (int i = 0; i <= Removals.ACCOUNTS; i++) {
-            remove(i, 100, 0);
+            remove(i, LARGE, 0);
         }
-        assertEquals(Removals.ACCOUNTS, dueAt(61).size());
+        assertEquals(Removals.ACCOUNTS, dueAt(QUIET + 1).size());
     }
 }

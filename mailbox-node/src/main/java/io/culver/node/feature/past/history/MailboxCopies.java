@@ -112,7 +112,7 @@ final class MailboxCopies {
 
     private long restore(Copy copy) {
         restorer.create(copy.name(), Optional.empty());
-        var _ = restorer.execute(PastSeen.setting(copy.name(), false)); // it may be inherited
+        restorer.execute(PastSeen.setting(copy.name(), false)); // it may be inherited
         UidSet own = restorer.fill(copy.name(), copy.rest(), now.seq(), emails);
         AccountState filled = restorer.owner().cached();
         filled.mailbox(copy.name()).ifPresent(it -> emails.adopt(filled, it, copy.past()));

@@ -5,6 +5,8 @@ import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.PastSeen;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.domain.Request.RestoreMessages;
+import io.culver.mailbox.domain.Request.RestoreMessages.Scope;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.model.Actor;
@@ -41,12 +43,13 @@ final class MessageRestorer {
     private final Instant since;
     private final RecoveryRun run;
     private final RandomGenerator random;
-    private long done;
+
+    /** The progress in messages: those of the batches that have begun, and those of all. */
+    private long begun;
+
     private long total;
 
     /**
-     * Changes this account.
-     *
      * @param since the messages existed at this time or later
      */
     MessageRestorer(AccountOwner owner, Instant since, RecoveryRun run, RandomGenerator random) {
@@ -69,16 +72,21 @@ final class MessageRestorer {
         total = messages;
     }
 
-    private void advance(long messages) {
-        run.progress().done(done, total);
-        done += messages;
+    /**
+     * Reports the progress so far.
+     *
+     * @param messages the size of the next batch; zero unless it restores or moves messages
+     */
+    private void beginBatch(long messages) {
+        run.progress().done(begun, total);
+        begun += messages;
     }
 
     /** Creates a mailbox unless it exists. */
     void create(MailboxName mailbox, Optional<SpecialUse> use) {
         try {
             if (owner.current().mailbox(mailbox).isEmpty()) {
-                var _ = execute(new Request.CreateMailbox(mailbox, use));
+                execute(new Request.CreateMailbox(mailbox, use));
             }
         } catch (MailException refusal) {
             if (refusal.error() != MailError.ALREADY_EXISTS) {
@@ -88,28 +96,27 @@ final class MessageRestorer {
     }
 
     /**
-     * Appends messages, except those that somebody else restores meanwhile. Returns their UIDs.
+     * Appends messages, except those that another run restores meanwhile. Returns the new UIDs.
      *
-     * @param planned the last change that the choice of the messages took into account
+     * @param planned the account's last change when the messages were chosen
      */
-    UidSet restore(
-            MailboxName mailbox,
-            Stream<NewMessage> messages,
-            ModSeq planned,
-            Request.RestoreMessages.Scope scope) {
+    UidSet restore(MailboxName mailbox, Stream<NewMessage> messages, ModSeq planned, Scope scope) {
         UidSet.Builder uids = UidSet.builder();
-        messages.gather(Gatherers.windowFixed(RetentionLimits.RESTORED_AT_ONCE))
+        batches(messages)
                 .forEach(batch -> {
-                    advance(batch.size());
-                    append(new Request.RestoreMessages(mailbox, batch, planned, scope))
-                            .forEach(it -> uids.addAll(it.uids()));
+                    beginBatch(batch.size());
+                    for (AppendResult it :
+                            append(new RestoreMessages(mailbox, batch, planned, scope))) {
+                        uids.addAll(it.uids());
+                    }
                 });
         return uids.build();
     }
 
     /**
-     * As {@link #restore}, for a new mailbox that all runs fill in the same order. It may get one
-     * content several times.
+     * As {@link #restore}, for a new mailbox that every run fills in the same order. The mailbox
+     * may get the same content twice, so a batch must not take earlier batches for another run's
+     * work: {@code planned} advances with each of them.
      */
     UidSet fill(
             MailboxName mailbox,
@@ -117,28 +124,30 @@ final class MessageRestorer {
             ModSeq planned,
             SeparateEmails emails) {
         UidSet.Builder uids = UidSet.builder();
-        var known = new AtomicReference<>(planned);
-        messages.gather(Gatherers.windowFixed(RetentionLimits.RESTORED_AT_ONCE))
+        var lastOwnChange = new AtomicReference<>(planned);
+        batches(messages)
                 .forEach(batch -> {
-                    advance(batch.size());
-                    var scope = Request.RestoreMessages.Scope.LIKE_IN_MAILBOX;
+                    beginBatch(batch.size());
                     var request =
-                            new Request.RestoreMessages(
-                                    mailbox, emails.of(batch), known.get(), scope);
-                    for (var it : append(request)) {
+                            new RestoreMessages(
+                                    mailbox,
+                                    emails.of(batch),
+                                    lastOwnChange.get(),
+                                    Scope.LIKE_IN_MAILBOX);
+                    for (AppendResult it : append(request)) {
                         uids.addAll(it.uids());
-                        known.set(it.modSeq());
+                        lastOwnChange.set(it.modSeq());
                     }
                 });
         return uids.build();
     }
 
     /** Halves the batch if it is too large for one entry, as messages with many flags can be. */
-    private List<AppendResult> append(Request.RestoreMessages request) {
+    private List<AppendResult> append(RestoreMessages request) {
         owner.kept().requireContents(since);
         List<NewMessage> messages = request.messages();
         try {
-            return execute(request) instanceof Answer.Appended(var result)
+            return owner.execute(newOp(), request) instanceof Answer.Appended(var result)
                     ? List.of(result)
                     : List.of();
         } catch (MailException refusal) {
@@ -153,17 +162,17 @@ final class MessageRestorer {
         }
     }
 
-    /** Gives all users their own \Seen of the restored messages again. */
+    /** Makes \Seen a flag of each user in the mailbox, and restores what each had seen. */
     void restoreSeen(MailboxName mailbox, PastSeen seen, UidSet restored) {
-        var _ = execute(PastSeen.setting(mailbox, true));
+        execute(PastSeen.setting(mailbox, true));
         MailboxId id = owner.current().requireMailbox(mailbox).id();
         seen.differences(owner.account(), restored)
-                .forEach(
-                        it -> mark(it.user(), new Request.RestoreSeen(id, it.uids(), it.isSeen())));
+                .forEach(it ->
+                        setSeen(it.user(), new Request.RestoreSeen(id, it.uids(), it.isSeen())));
     }
 
     /** Halves the request if it is too large for one entry. */
-    private void mark(Actor user, Request.RestoreSeen request) {
+    private void setSeen(Actor user, Request.RestoreSeen request) {
         try {
             var _ = owner.execute(Attempt.first(newOp()), user, request);
         } catch (MailException refusal) {
@@ -172,15 +181,15 @@ final class MessageRestorer {
             }
             UidSet half = request.uids().highest(request.uids().size() / 2);
             UidSet rest = request.uids().minus(half);
-            mark(user, new Request.RestoreSeen(request.mailbox(), half, request.isSeen()));
-            mark(user, new Request.RestoreSeen(request.mailbox(), rest, request.isSeen()));
+            setSeen(user, new Request.RestoreSeen(request.mailbox(), half, request.isSeen()));
+            setSeen(user, new Request.RestoreSeen(request.mailbox(), rest, request.isSeen()));
         }
     }
 
-    void mark(MailboxId mailbox, UidSet uids, FlagChange change) {
+    void changeFlags(MailboxId mailbox, UidSet uids, FlagChange change) {
         for (UidSet batch : batches(uids)) {
-            advance(0);
-            var _ = execute(new Request.StoreFlags(mailbox, batch, change));
+            beginBatch(0);
+            execute(new Request.StoreFlags(mailbox, batch, change));
         }
     }
 
@@ -188,23 +197,19 @@ final class MessageRestorer {
     long move(MailboxId source, UidSet uids, MailboxName target) {
         long moved = 0;
         for (UidSet batch : batches(uids)) {
-            advance(batch.size());
+            beginBatch(batch.size());
             var request = new Request.MoveMessages(source, batch, target);
-            moved +=
-                    owner.execute(Attempt.first(newOp()), request, Answer.Copied.class)
-                            .result()
-                            .sourceUids()
-                            .size();
+            moved += execute(request, Answer.Copied.class).result().sourceUids().size();
         }
         return moved;
     }
 
-    /** Returns the number of expunged messages. */
+    /** Expunges those of the messages that have another copy, and returns their number. */
     long removeCopies(MailboxId mailbox, UidSet uids) {
         return expunge(uids, it -> new Request.RemoveCopies(mailbox, it));
     }
 
-    /** Likewise, whether or not they have copies. */
+    /** Expunges messages, whether or not they have copies, and returns their number. */
     long remove(MailboxState mailbox, UidSet uids) {
         return expunge(
                 uids, it -> new Request.RemoveMessages(mailbox.id(), mailbox.uidValidity(), it));
@@ -213,15 +218,15 @@ final class MessageRestorer {
     private long expunge(UidSet uids, Function<UidSet, Request> requests) {
         long removed = 0;
         for (UidSet batch : batches(uids)) {
-            advance(0);
+            beginBatch(0);
             Request request = requests.apply(batch);
-            removed +=
-                    owner.execute(Attempt.first(newOp()), request, Answer.Expunged.class)
-                            .result()
-                            .expunged()
-                            .size();
+            removed += execute(request, Answer.Expunged.class).result().expunged().size();
         }
         return removed;
+    }
+
+    private static Stream<List<NewMessage>> batches(Stream<NewMessage> messages) {
+        return messages.gather(Gatherers.windowFixed(RetentionLimits.RESTORED_AT_ONCE));
     }
 
     private static List<UidSet> batches(UidSet uids) {
@@ -236,8 +241,12 @@ final class MessageRestorer {
         return batches;
     }
 
-    Answer execute(Request request) {
-        return owner.execute(newOp(), request);
+    void execute(Request request) {
+        var _ = owner.execute(newOp(), request);
+    }
+
+    private <A extends Answer> A execute(Request request, Class<A> answer) {
+        return owner.execute(Attempt.first(newOp()), request, answer);
     }
 
     private OpId newOp() {

@@ -118,7 +118,7 @@ final class RecoveryCommits {
     private void rename(RecoveryPlan.Rename it) {
         try {
             if (isNamed(it.mailbox(), it.from())) {
-                var _ = restorer.execute(new Request.RenameMailbox(it.from(), it.to()));
+                restorer.execute(new Request.RenameMailbox(it.from(), it.to()));
             }
         } catch (MailException refusal) {
             if (!isNamed(it.mailbox(), it.to())) {
@@ -141,7 +141,7 @@ final class RecoveryCommits {
             restorer.create(it.name(), Optional.empty());
         }
         if (past.isPresent() || it.renamedFrom().isPresent()) {
-            var _ = restorer.execute(new Request.Subscribe(it.name()));
+            restorer.execute(new Request.Subscribe(it.name()));
         }
         it.renamedFrom()
                 .filter(name -> plan.named(name).isEmpty())
@@ -157,7 +157,7 @@ final class RecoveryCommits {
     private Recovered.Mailbox fill(Recovered.Mailbox it) {
         RecoveryPlan.Target target = target(it);
         target.flags.forEach((marking, uids) ->
-                restorer.mark(marking.mailbox(), uids.build(), marking.change()));
+                restorer.changeFlags(marking.mailbox(), uids.build(), marking.change()));
         long moved = carried(it.name());
         for (var from : target.moves.entrySet()) {
             moved += restorer.move(from.getKey(), from.getValue().build(), it.name());

@@ -46,7 +46,13 @@ public record AccountEvent(EventKind kind, long number, long index, Instant time
             Optional<String> subject,
             Optional<String> messageId,
             Optional<String> recipient)
-            implements Detail {}
+            implements Detail {
+        /** The event as the log has it, before the message's header is read. */
+        static Arrived withoutHeader(Message message, boolean isDelivered) {
+            Optional<String> unread = Optional.empty();
+            return new Arrived(message, isDelivered, unread, unread, unread, unread);
+        }
+    }
 
     public record Flagged(Message message, Flags before) implements Detail {}
 

@@ -16,6 +16,7 @@ import io.culver.model.Rights;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.node.feature.webhook.domain.EventKind;
+import io.culver.node.feature.webhook.feed.AccountEvent.Arrived;
 import io.culver.node.feature.webhook.feed.AccountEvent.Detail;
 import io.culver.node.feature.webhook.feed.AccountEvent.Message;
 import io.culver.node.feature.webhook.feed.AccountEvent.Place;
@@ -23,19 +24,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.LongStream;
 
 /**
- * The events of one kind that a change has, one for each message. There can be millions, so they
- * are made in parts.
+ * The events of one kind that a change causes, one for each message. There can be millions, so they
+ * are made on demand, a range at a time.
  */
-record MessageEvents(EventKind kind, long count, Part part) {
-    /** Makes the events from an offset on. Absent is that of a message which stays as it was. */
+record MessageEvents(EventKind kind, long count, Maker maker) {
+    /** Makes a range of the events. An element is empty if its message did not change. */
     @FunctionalInterface
-    interface Part {
+    interface Maker {
         List<Optional<Detail>> make(long offset, int limit);
     }
 
-    /** The runs of a change, in their order. Reads no message yet. */
+    /** The events of a change, kind by kind and in order. Reads no message yet. */
     static List<MessageEvents> allOf(
             AccountState before, Change change, Actor actor, Origin origin) {
         return switch (change) {
@@ -54,17 +56,7 @@ record MessageEvents(EventKind kind, long count, Part part) {
             }
             case Change.MessagesCopied it -> List.of(copied(EventKind.COPIED, before, it));
             case Change.MessagesMoved it -> List.of(copied(EventKind.MOVED, before, it.asCopied()));
-            case Change.InboxEmptied it -> {
-                NewMailbox target = it.created().getLast();
-                var first = new Place(target.name(), target.uidValidity(), new Uid(1));
-                yield List.of(
-                        copied(
-                                EventKind.MOVED,
-                                before.requireMailbox(it.inbox()),
-                                it.uids(),
-                                first,
-                                Rights.NONE));
-            }
+            case Change.InboxEmptied it -> List.of(movedFromInbox(before, it));
             case Change.MailboxesCreated _,
                     Change.MailboxesRenamed _,
                     Change.Subscribed _,
@@ -83,56 +75,55 @@ record MessageEvents(EventKind kind, long count, Part part) {
             AccountState before, Change.MessagesAppended change, Origin origin) {
         MailboxName mailbox = before.requireMailbox(change.mailbox()).name();
         boolean isDelivered = origin instanceof Origin.Delivery || origin instanceof Origin.Filter;
-        Part part =
-                (offset, limit) -> {
-                    List<Optional<Detail>> made = new ArrayList<>();
-                    for (int i = (int) offset;
-                            i < change.messages().size() && made.size() < limit;
-                            i++) {
-                        NewMessage it = change.messages().get(i);
-                        var place =
-                                new Place(mailbox, change.uidValidity(), change.first().plus(i));
-                        var message = new Message(place, it.email(), it.size(), it.flags());
-                        made.add(
-                                Optional.of(
-                                        new AccountEvent.Arrived(
-                                                message,
-                                                isDelivered,
-                                                Optional.empty(),
-                                                Optional.empty(),
-                                                Optional.empty(),
-                                                Optional.empty())));
-                    }
-                    return made;
-                };
-        return new MessageEvents(EventKind.ARRIVED, change.messages().size(), part);
+        Maker maker =
+                (offset, limit) ->
+                        LongStream.range(offset, change.messages().size())
+                                .limit(limit)
+                                .mapToObj(index -> appended(change, mailbox, (int) index))
+                                .map(it ->
+                                        Optional.<Detail>of(Arrived.withoutHeader(it, isDelivered)))
+                                .toList();
+        return new MessageEvents(EventKind.ARRIVED, change.messages().size(), maker);
     }
 
-    /** What a guest has seen is their own matter, if each user has a \Seen of their own. */
+    private static Message appended(
+            Change.MessagesAppended change, MailboxName mailbox, int index) {
+        NewMessage it = change.messages().get(index);
+        var place = new Place(mailbox, change.uidValidity(), change.first().plus(index));
+        return new Message(place, it.email(), it.size(), it.flags());
+    }
+
+    /** A guest's change of \Seen is no event if each user of the mailbox has their own \Seen. */
     private static MessageEvents flagged(
             MailboxState mailbox, Change.FlagsChanged it, Actor actor) {
         boolean isOwnSeen = actor instanceof Actor.Guest && mailbox.ownSeen().isPresent();
         FlagChange change = isOwnSeen ? it.change().exceptSeen() : it.change();
-        return of(
-                EventKind.FLAGGED,
-                mailbox,
-                it.changed(),
-                (message, _) -> {
-                    Flags flags = change.applyTo(message.flags());
-                    var after =
-                            new Message(message.place(), message.email(), message.size(), flags);
-                    return flags.equals(message.flags())
-                            ? Optional.empty()
-                            : Optional.of(new AccountEvent.Flagged(after, message.flags()));
-                });
+        return ofStored(
+                EventKind.FLAGGED, mailbox, it.changed(), (message, _) -> flagged(message, change));
+    }
+
+    private static Optional<Detail> flagged(Message before, FlagChange change) {
+        Flags flags = change.applyTo(before.flags());
+        var after = new Message(before.place(), before.email(), before.size(), flags);
+        return flags.equals(before.flags())
+                ? Optional.empty()
+                : Optional.of(new AccountEvent.Flagged(after, before.flags()));
     }
 
     private static MessageEvents deleted(MailboxState mailbox, UidSet uids) {
-        return of(
+        return ofStored(
                 EventKind.DELETED,
                 mailbox,
                 uids,
                 (message, _) -> Optional.of(new AccountEvent.Deleted(message)));
+    }
+
+    /** Renaming INBOX moves its messages to a new mailbox. RFC 9051 §6.3.6 */
+    private static MessageEvents movedFromInbox(AccountState before, Change.InboxEmptied it) {
+        NewMailbox target = it.created().getLast();
+        var first = new Place(target.name(), target.uidValidity(), new Uid(1));
+        return copied(
+                EventKind.MOVED, before.requireMailbox(it.inbox()), it.uids(), first, Rights.NONE);
     }
 
     private static MessageEvents copied(
@@ -143,48 +134,58 @@ record MessageEvents(EventKind kind, long count, Part part) {
                 kind, before.requireMailbox(it.source()), it.sourceUids(), first, it.missing());
     }
 
+    /**
+     * @param first the place of the first copy; the others have the following UIDs
+     * @param missing the rights that the user lacks in the target: the copies lose those flags
+     */
     private static MessageEvents copied(
             EventKind kind, MailboxState source, UidSet uids, Place first, Rights missing) {
-        return of(
+        return ofStored(
                 kind,
                 source,
                 uids,
-                (message, offset) -> {
+                (message, index) -> {
                     var place =
                             new Place(
-                                    first.mailbox(), first.uidValidity(), first.uid().plus(offset));
+                                    first.mailbox(), first.uidValidity(), first.uid().plus(index));
                     Flags flags = message.flags().minus(missing.changeable(message.flags()));
                     var copy = new Message(place, message.email(), message.size(), flags);
                     return Optional.of(new AccountEvent.Copied(copy, message.place()));
                 });
     }
 
-    /** A run of existing messages. The function gets each of them with its offset. */
-    private static MessageEvents of(
+    /**
+     * The events of messages that the mailbox had before the change.
+     *
+     * @param event gets each message with its index in {@code uids}
+     */
+    private static MessageEvents ofStored(
             EventKind kind,
             MailboxState mailbox,
             UidSet uids,
             BiFunction<Message, Long, Optional<Detail>> event) {
-        Part part =
+        Maker maker =
                 (offset, limit) -> {
-                    UidSet rest = uids.highest(uids.size() - offset);
-                    List<MessageRow> rows =
-                            mailbox
-                                    .messages()
-                                    .select(rest.minus(rest.highest(rest.size() - limit)))
-                                    .stream()
-                                    .flatMap(SelectedRows::stream)
-                                    .toList();
                     List<Optional<Detail>> made = new ArrayList<>();
-                    for (MessageRow row : rows) {
-                        var place = new Place(mailbox.name(), mailbox.uidValidity(), row.uid());
-                        made.add(
-                                event.apply(
-                                        new Message(place, row.email(), row.size(), row.flags()),
-                                        offset + made.size()));
+                    for (Message message : read(mailbox, uids, offset, limit)) {
+                        made.add(event.apply(message, offset + made.size()));
                     }
                     return made;
                 };
-        return new MessageEvents(kind, uids.size(), part);
+        return new MessageEvents(kind, uids.size(), maker);
+    }
+
+    private static List<Message> read(MailboxState mailbox, UidSet uids, long offset, int limit) {
+        UidSet fromOffset = uids.highest(uids.size() - offset);
+        UidSet beyondLimit = fromOffset.highest(fromOffset.size() - limit);
+        return mailbox.messages().select(fromOffset.minus(beyondLimit)).stream()
+                .flatMap(SelectedRows::stream)
+                .map(row -> message(mailbox, row))
+                .toList();
+    }
+
+    private static Message message(MailboxState mailbox, MessageRow row) {
+        var place = new Place(mailbox.name(), mailbox.uidValidity(), row.uid());
+        return new Message(place, row.email(), row.size(), row.flags());
     }
 }

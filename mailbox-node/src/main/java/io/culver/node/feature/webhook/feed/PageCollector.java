@@ -58,7 +58,7 @@ final class PageCollector implements PastVisitor {
             return true;
         }
         var reached = levels.reachedBy(before, entry.change(), () -> before.apply(entry, seq));
-        MessageEvents.Part part =
+        MessageEvents.Maker maker =
                 (offset, limit) ->
                         reached.stream()
                                 .skip(offset)
@@ -66,7 +66,7 @@ final class PageCollector implements PastVisitor {
                                 .map(Optional::<Detail>of)
                                 .toList();
         return take(
-                new MessageEvents(EventKind.QUOTA, reached.size(), part),
+                new MessageEvents(EventKind.QUOTA, reached.size(), maker),
                 first,
                 known,
                 seq,
@@ -85,7 +85,7 @@ final class PageCollector implements PastVisitor {
         if (!kinds.contains(run.kind()) || index >= end) {
             return true;
         }
-        for (Optional<Detail> detail : run.part().make(index - first, room)) {
+        for (Optional<Detail> detail : run.maker().make(index - first, room)) {
             if (detail.isPresent()) {
                 events.add(new AccountEvent(run.kind(), seq.value(), index, time, detail.get()));
             }
