@@ -98,7 +98,7 @@ public record Brands(Registry registry) {
     }
 
     void setLogo(DomainName domain, Optional<Logo> logo) {
-        var _ = table(domain, Logo.class).update(LOGO, _ -> logo);
+        table(domain, Logo.class).putOrDelete(LOGO, logo);
     }
 
     private <T extends Record> Table<T> table(DomainName domain, Class<T> type) {

@@ -17,17 +17,20 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The number of all accounts, and the size of their mail. It is stored by slice and not by node, so
- * no account counts twice when nodes come and go. Thread-safe.
+ * The number of all accounts, and the size of their mail. Accounts that fit on one page of the
+ * directory are counted on demand. Otherwise the stored counts of the slices are added up: they are
+ * by slice and not by node, so no account counts twice when nodes come and go. Thread-safe.
  */
 public final class AccountTotals {
-    /** Of one slice, or of all. */
+    /**
+     * The figures of one slice, or of all.
+     *
+     * @param hasTwins whether a slice has {@link TwinNames}; false in a sum
+     */
     public record Total(long accounts, long storage, boolean hasTwins) {
         Total(long accounts, long storage) {
             this(accounts, storage, false);
         }
-
-        private static final Total NONE = new Total(0, 0);
 
         private Total plus(Total other) {
             return new Total(accounts + other.accounts, storage + other.storage);
@@ -46,14 +49,13 @@ public final class AccountTotals {
         twins = new TwinNames(directory);
     }
 
-    /** Absent until each slice was counted once. */
+    /** Absent if there are many accounts, and a slice has never been counted. */
     Optional<Total> total() {
         AccountDirectory.Page first = firstPage();
         if (first.next().isEmpty()) {
-            return Optional.of(
-                    first.entries().stream()
-                            .map(it -> of(it.entry().account()))
-                            .reduce(Total.NONE, Total::plus));
+            long storage =
+                    first.entries().stream().mapToLong(it -> storageOf(it.entry().account())).sum();
+            return Optional.of(new Total(first.entries().size(), storage));
         }
         List<Total> counted = slices.stream().map(Map.Entry::getValue).toList();
         return counted.size() < DirectorySlice.COUNT
@@ -70,7 +72,7 @@ public final class AccountTotals {
         return directory.page(Optional.empty(), FigureLimits.COUNTED_AT_ONCE + 1);
     }
 
-    /** Writes only if the figures have changed. Calls {@code pause} before each account. */
+    /** Counts a slice, and stores its total. Calls {@code pause} before each account. */
     void count(DirectorySlice slice, Runnable pause) {
         var accounts = new LongAdder();
         var storage = new LongAdder();
@@ -81,31 +83,22 @@ public final class AccountTotals {
                     pause.run();
                     accounts.increment();
                     twinNames.add(twins.of(entry).size());
-                    storage.add(of(entry.account()).storage);
+                    storage.add(storageOf(entry.account()));
                 });
         String row = Integer.toString(slice.index());
         var _ = slices.deleteIfDamaged(row);
-        var _ =
-                slices.update(
-                        row,
-                        _ ->
-                                Optional.of(
-                                        new Total(
-                                                accounts.sum(),
-                                                storage.sum(),
-                                                twinNames.sum() > 0)));
+        slices.put(row, new Total(accounts.sum(), storage.sum(), twinNames.sum() > 0));
     }
 
-    /** An account that is damaged, or follows another server, counts without its mail. */
-    private Total of(AccountId account) {
+    /** Zero for an account that is not open, such as a damaged one. Fails if the store does. */
+    private long storageOf(AccountId account) {
         try {
-            return new Total(
-                    1, owners.quota(account).usage().getOrDefault(QuotaResource.STORAGE, 0L));
+            return owners.quota(account).usage().getOrDefault(QuotaResource.STORAGE, 0L);
         } catch (MailException failure) {
             if (failure.error() == MailError.UNAVAILABLE && isReadable(account)) {
                 throw failure;
             }
-            return new Total(1, 0);
+            return 0;
         }
     }
 
@@ -117,8 +110,8 @@ public final class AccountTotals {
     }
 
     /**
-     * All {@link TwinNames} if there are few accounts. Otherwise those of one slice in which the
-     * last count has found some.
+     * All {@link TwinNames} if there are few accounts. Otherwise those of the first slice whose
+     * stored total reports some.
      */
     List<LoginName> twins() {
         AccountDirectory.Page first = firstPage();

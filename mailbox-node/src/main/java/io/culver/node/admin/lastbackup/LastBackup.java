@@ -23,7 +23,7 @@ public record LastBackup(Instant begun) {
     public void writeTo(Registry registry) {
         try {
             var _ = table(registry).deleteIfDamaged(NAME);
-            var _ = table(registry).update(NAME, _ -> Optional.of(this));
+            table(registry).put(NAME, this);
         } catch (MailException e) {
             log.atWarn()
                     .addKeyValue("reason", e.getMessage())

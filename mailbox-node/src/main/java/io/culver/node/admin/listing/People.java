@@ -49,9 +49,7 @@ public record People(Registry registry, HostedDomains domains) implements Direct
         Optional<String> before = nameOf(entry.account());
         index(entry, words(name), NameList::add);
         var _ = table(entry.account()).deleteIfDamaged(entry.account().toString());
-        var _ =
-                table(entry.account())
-                        .update(entry.account().toString(), _ -> name.map(Person::new));
+        table(entry.account()).putOrDelete(entry.account().toString(), name.map(Person::new));
         index(
                 entry,
                 words(before).stream().filter(it -> !words(name).contains(it)).toList(),

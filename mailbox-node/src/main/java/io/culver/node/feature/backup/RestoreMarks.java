@@ -88,7 +88,7 @@ public final class RestoreMarks {
 
     void put(AccountId account, Mark mark) {
         var _ = table(account).deleteIfDamaged(account.toString());
-        var _ = table(account).update(account.toString(), _ -> Optional.of(mark));
+        table(account).put(account.toString(), mark);
     }
 
     private Table<Mark> table(AccountId account) {

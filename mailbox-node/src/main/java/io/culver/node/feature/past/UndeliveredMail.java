@@ -120,7 +120,7 @@ public record UndeliveredMail(
     /** Comes before a new day is stored, as the sweep finds only the days of listed accounts. */
     private void listForSweep(AccountId account, String lastDay) {
         var listed = new Listed(lastDay);
-        var _ = accounts(sliceOf(account)).update(account.toString(), _ -> Optional.of(listed));
+        accounts(sliceOf(account)).put(account.toString(), listed);
     }
 
     private static Optional<PrivateText> text(String value) {

@@ -192,15 +192,10 @@ public final class DirectoryCalls {
                             SignedCall.ofDirectory(batch, receiver, node.clock().instant()));
             if (refusal.isEmpty()) {
                 pause = EventLimits.FIRST_PAUSE;
-                var _ =
-                        events.table(receiver, Position.class)
-                                .update(
-                                        POSITION,
-                                        _ ->
-                                                Optional.of(
-                                                        new Position(
-                                                                batch.getLast().number(),
-                                                                batch.getLast().id())));
+                events.table(receiver, Position.class)
+                        .put(
+                                POSITION,
+                                new Position(batch.getLast().number(), batch.getLast().id()));
             } else {
                 receivers.note(receiver, refusal.get().reason());
                 pause =

@@ -113,7 +113,7 @@ public final class Administrators {
      */
     void store(Administrator added) {
         LoginName name = added.name();
-        added.account().ifPresent(it -> links.update(it, _ -> Optional.of(new Link(name))));
+        added.account().ifPresent(it -> links.put(it, new Link(name)));
         addToIndex(added);
         if (!rows.add(name.value(), added)) {
             deleteFromIndex(added);

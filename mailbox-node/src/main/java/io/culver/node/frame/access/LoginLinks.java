@@ -29,7 +29,7 @@ public record LoginLinks(Registry registry, Clock clock, RandomGenerator random)
     Secret make(Caller user, Caller maker) {
         String account = user.account().orElseThrow().toString();
         Token token = Token.random(true, account, random);
-        var _ = table(account).update(account, _ -> Optional.of(newLink(token, user, maker)));
+        table(account).put(account, newLink(token, user, maker));
         return token.text();
     }
 

@@ -121,6 +121,16 @@ public final class Table<T extends Record> {
         return registry.add(new Registry.Row(section, name, write(name, value)));
     }
 
+    /** Adds or replaces a row. Writes nothing if the row has this value already. */
+    public void put(String name, T value) {
+        putOrDelete(name, Optional.of(value));
+    }
+
+    /** As {@link #put}, but deletes the row if the value is absent. */
+    public void putOrDelete(String name, Optional<T> value) {
+        var _ = update(name, _ -> value);
+    }
+
     /** Returns whether there was a damaged row. */
     public boolean deleteIfDamaged(String name) {
         return registry.find(section, name)

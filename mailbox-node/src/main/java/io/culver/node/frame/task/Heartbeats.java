@@ -82,7 +82,7 @@ public final class Heartbeats {
         Instant now = clock.instant();
         if (Duration.between(renewed, now).abs().compareTo(TaskLimits.ROUND) >= 0) {
             var beat = new Beat(++count, Optional.of(ofUsers));
-            var _ = beats.update(node(), _ -> Optional.of(beat));
+            beats.put(node(), beat);
             if (!isValid()) {
                 lapses.incrementAndGet();
             }

@@ -33,6 +33,21 @@ public class TableTest {
     }
 
     @Test
+    void putAddsOrReplacesARowButNoDamagedOne() {
+        table.put("a", new Token("ada", false, 1));
+        table.put("a", TOKEN);
+        assertEquals(Optional.of(TOKEN), table.find("a"));
+
+        assertTrue(registry.add(new Registry.Row("store", "b", row("a").value())));
+        assertEquals(
+                MailError.CORRUPTION,
+                assertThrows(MailException.class, () -> table.put("b", TOKEN)).error());
+
+        table.putOrDelete("a", Optional.empty());
+        assertEquals(Optional.empty(), table.find("a"));
+    }
+
+    @Test
     void noFlippedBitChangesWhatIsRead() {
         assertTrue(table.add("a", TOKEN));
         Octets sound = row("a").value();

@@ -99,7 +99,7 @@ public record ShippedHolds(StandbyNode node) {
     private void restart(AccountId account) {
         Countdown fresh = Countdown.begin(node.now());
         var _ = countdowns(account).replaceIfDamaged(account.toString(), () -> fresh);
-        var _ = countdowns(account).update(account.toString(), _ -> Optional.of(fresh));
+        countdowns(account).put(account.toString(), fresh);
     }
 
     private Table<Countdown> countdowns(AccountId account) {

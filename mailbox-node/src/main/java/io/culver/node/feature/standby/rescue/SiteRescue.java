@@ -115,7 +115,7 @@ public final class SiteRescue {
     private void store(Position next) {
         if (!isPreview) {
             var _ = positions().deleteIfDamaged(ROW);
-            var _ = positions().update(ROW, _ -> Optional.of(next));
+            positions().put(ROW, next);
         }
     }
 

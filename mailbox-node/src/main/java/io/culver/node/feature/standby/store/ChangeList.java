@@ -64,8 +64,7 @@ public final class ChangeList {
     public void add(RecordKey key) {
         AccountId id = idOf(key);
         if (!key.isAccount()) {
-            var named = Optional.of(new Named(key, newId().toString()));
-            var _ = keys(id).update(id.toString(), _ -> named);
+            keys(id).put(id.toString(), new Named(key, newId().toString()));
         }
         var next =
                 new LogPositions.Stored(

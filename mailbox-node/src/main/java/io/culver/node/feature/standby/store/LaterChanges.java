@@ -160,8 +160,7 @@ public final class LaterChanges {
         if (areNoted()) {
             Optional<Integer> rescue =
                     RESCUE.isBound() ? Optional.of(RESCUE.get()) : Optional.empty();
-            var note = Optional.of(new Note(here.site().known().term(), rescue));
-            var _ = notes(id).update(part, _ -> note);
+            notes(id).put(part, new Note(here.site().known().term(), rescue));
         }
     }
 

@@ -91,7 +91,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
     /** Replaces or deletes the link, even if its row is damaged. */
     public void setLink(Optional<SiteNetwork.Link> link) {
         var _ = links().deleteIfDamaged("link");
-        var _ = links().update("link", _ -> link);
+        links().putOrDelete("link", link);
     }
 
     /** When a later primary has last called this site. It is stored. */
@@ -107,7 +107,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
 
     public void setLastCall(Instant time) {
         var _ = calls().deleteIfDamaged("called");
-        var _ = calls().update("called", _ -> Optional.of(new Called(time)));
+        calls().put("called", new Called(time));
     }
 
     private Table<StandbyReport> reports() {
@@ -159,7 +159,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
     }
 
     public void setReinit(Optional<Reinit> next) {
-        var _ = new Table<>(registry, PASSES, Reinit.class).update("reinit", _ -> next);
+        new Table<>(registry, PASSES, Reinit.class).putOrDelete("reinit", next);
     }
 
     private Table<LeftOut> leftOutRows(int part) {
@@ -210,6 +210,6 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
 
     /** Records the end up to which a log was rescued, or forgets it. */
     public void setRescued(AccountId account, Optional<LogEnd> end) {
-        var _ = rescues(account).update(account.toString(), _ -> end);
+        rescues(account).putOrDelete(account.toString(), end);
     }
 }

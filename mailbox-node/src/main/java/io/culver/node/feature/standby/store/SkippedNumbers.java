@@ -92,11 +92,8 @@ public final class SkippedNumbers {
 
     /** The same for a log that is about to be replaced. */
     public void markAsNew(AccountId account) {
-        var _ =
-                rows.firstUses(account)
-                        .update(
-                                account.toString(),
-                                _ -> Optional.of(new SiteRows.LogEnd(site.known().term(), -1)));
+        rows.firstUses(account)
+                .put(account.toString(), new SiteRows.LogEnd(site.known().term(), -1));
     }
 
     private boolean skip(AccountId account, Site now) {

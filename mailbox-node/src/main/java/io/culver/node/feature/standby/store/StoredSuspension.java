@@ -58,17 +58,17 @@ public final class StoredSuspension implements Suspension {
 
     @Override
     public void exempt(String secret) {
-        mark().ifPresent(it -> rows.update(Invitation.hash(secret), _ -> Optional.of(it)));
+        mark().ifPresent(it -> rows.put(Invitation.hash(secret), it));
     }
 
     /** To be called before the site serves. Earlier exemptions end. */
     public void begin() {
         var _ = rows.deleteIfDamaged(NAME);
-        var _ = rows.update(NAME, _ -> newMark());
+        rows.put(NAME, newMark());
     }
 
-    private Optional<Mark> newMark() {
-        return Optional.of(new Mark(Invitation.newPart(random)));
+    private Mark newMark() {
+        return new Mark(Invitation.newPart(random));
     }
 
     /**
@@ -76,7 +76,8 @@ public final class StoredSuspension implements Suspension {
      * that a pause has overtaken is ignored.
      */
     public void follow(boolean isOn) {
-        UnaryOperator<Optional<Mark>> same = row -> isOn ? row.or(this::newMark) : Optional.empty();
+        UnaryOperator<Optional<Mark>> same =
+                row -> isOn ? Optional.of(row.orElseGet(this::newMark)) : Optional.empty();
         var _ =
                 rows.update(
                         NAME,

@@ -45,7 +45,7 @@ public record ArrivingHolds(
     void place(AccountId account, Octets carried) {
         List<Hold> holds = CarriedHolds.decode(carried);
         var mark = new Unconfirmed(holds.stream().map(Hold::matter).toList());
-        var _ = marks(account).update(account.toString(), _ -> Optional.of(mark));
+        marks(account).put(account.toString(), mark);
         store.accept(account, holds);
     }
 
