@@ -52,7 +52,7 @@ packages=(
     dovecot-imapd dovecot-sieve postfix
     # Faults of disks and networks; hashes and certificates.
     e2fsprogs exfat-fuse exfatprogs gcc iproute2 iptables libc6-dev libsodium23 openssl procps
-    # Linters for the scripts of deploy/k8s.
+    # Linters for Python and for shell scripts.
     flake8 mypy shellcheck
     # The libraries of Exim and HAProxy.
     libgnutls-dane0 libidn12 liblua5.3-0 libmariadb3 libopentracing-c-wrapper0 libpq5 libspf2-2

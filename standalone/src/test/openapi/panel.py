@@ -24,7 +24,9 @@ def generate(url: str, directory: pathlib.Path) -> None:
     with urllib.request.urlopen(url + "/openapi.json") as response:
         (directory / "openapi.json").write_bytes(response.read())
     options = ["-g", "python", "-i", "openapi.json", "-o", "client", "-p", "packageName=culver,generateSourceCodeOnly=true"]
-    subprocess.run(["java", "-jar", "openapi-generator-cli.jar", "generate", *options], cwd=directory, check=True, stdout=subprocess.DEVNULL)
+    subprocess.run(
+        ["java", "-jar", "openapi-generator-cli.jar", "generate", *options], cwd=directory, check=True, stdout=subprocess.DEVNULL
+    )
     venv.create(directory / "venv", with_pip=True)
     subprocess.run([directory / "venv/bin/pip", "-q", "install", "pydantic", "python-dateutil", "urllib3"], check=True)
 

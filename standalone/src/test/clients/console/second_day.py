@@ -159,7 +159,11 @@ def look_after_a_domain(trial, you):
     you.press("Remove: bob")
     logo = trial.scratch / "logo.png"
     picture = base64.b64decode(you.run("return document.createElement('canvas').toDataURL().split(',')[1]"))
-    for octets, outcome in ((b"<svg><script>alert(1)</script></svg>", "no picture"), (picture + bytes(50 << 20), "A logo can have"), (picture, "Saved")):
+    for octets, outcome in (
+        (b"<svg><script>alert(1)</script></svg>", "no picture"),
+        (picture + bytes(50 << 20), "A logo can have"),
+        (picture, "Saved"),
+    ):
         logo.write_bytes(octets)
         you.choose_file(logo)
         you.press("Upload")

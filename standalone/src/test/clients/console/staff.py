@@ -79,7 +79,12 @@ def add_accounts(trial, you):
 
     you.press("Add accounts")
     you.inspect("add-accounts")
-    lines = ["account,password,storage", f"charles@example.org,{PASSWORD},5G", "two words@example.org,secret,", "mary@example.org,secret,a lot"]
+    lines = [
+        "account,password,storage",
+        f"charles@example.org,{PASSWORD},5G",
+        "two words@example.org,secret,",
+        "mary@example.org,secret,a lot",
+    ]
     you.choose_file(trial.write("accounts.csv", "\n".join([*lines, f"alan@example.org,{PASSWORD},", ""])))
     you.press("Check the file")
     you.reads("nothing is added yet", "Line 3", "Line 4: mary@example.org")

@@ -54,7 +54,7 @@ class Observer:
     def mailboxes(self):
         """The names below the root."""
         return sorted(
-            name[len(self.root) + 1 :].replace(self.delimiter, "/") for name in self._names() if name != self.root
+            name[len(self.root) + 1:].replace(self.delimiter, "/") for name in self._names() if name != self.root
         )
 
     def append(self, name, *messages):
@@ -99,7 +99,7 @@ class Observer:
         for i, part in enumerate(parts):
             if isinstance(part, tuple):
                 # Items can be before and after the literal, because their order is free.
-                around = part[0] + b" " + next((p for p in parts[i + 1 : i + 2] if isinstance(p, bytes)), b"")
+                around = part[0] + b" " + next((p for p in parts[i + 1:i + 2] if isinstance(p, bytes)), b"")
                 flags = FLAGS.search(around).group(1).decode().split()
                 uid = UID.search(around).group(1).decode()
                 found.append((uid, Message(part[1], frozenset(flags) - {"\\Recent"})))

@@ -13,7 +13,11 @@ SERVERS = {"dovecot": Dovecot, "cyrus": Cyrus}
 
 
 def folders(prefix: str) -> list[str]:
-    levels = ["Entw&APw-rfe", "Lists", "Lists.&ANw-bersicht", "Lists.Work"] if prefix else ["Entw&APw-rfe", "Lists", "Lists/&ANw-bersicht", "v1.0"]
+    levels = (
+        ["Entw&APw-rfe", "Lists", "Lists.&ANw-bersicht", "Lists.Work"]
+        if prefix
+        else ["Entw&APw-rfe", "Lists", "Lists/&ANw-bersicht", "v1.0"]
+    )
     return ["INBOX", *(prefix + name for name in levels)]
 
 
