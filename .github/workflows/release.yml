@@ -1,4 +1,4 @@
-# Publishes the image for both processors, and the chart, in the registry of this repository.
+# Publishes the image for both processors, and the chart, in the registry of this repository, if a full run of CI passes on the tag.
 name: Release
 
 on:
@@ -13,7 +13,13 @@ env:
   TOKEN: ${{ github.token }}
 
 jobs:
+  ci:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/ci.yml
+
   image:
+    needs: ci
     strategy:
       matrix:
         include:
