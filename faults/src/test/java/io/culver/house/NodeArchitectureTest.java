@@ -3,11 +3,16 @@ package io.culver.house;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static io.culver.house.ProjectClasses.check;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
 import io.culver.accounts.AccountService;
 import io.culver.mailbox.MailParts;
 import io.culver.mailbox.MailboxService;
@@ -20,12 +25,18 @@ import io.culver.node.feature.standby.store.SiteStore;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.OperationDispatcher;
 import io.culver.node.frame.api.Topic;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the core of a mailbox node, its topics and the HTTP front end may know of each other. */
 @Tag("slow")
 class NodeArchitectureTest {
+    private static final String FRAME = "io.culver.node.frame..";
+    private static final String ADMIN = "io.culver.node.admin..";
+    private static final String FEATURE = "io.culver.node.feature..";
+
     /** The packages in which topics do their work on mail. */
     private static final String[] WORK_ON_MAIL = {
         "io.culver.node.feature.backup",
@@ -36,6 +47,74 @@ class NodeArchitectureTest {
         "io.culver.node.feature.spam",
         "io.culver.node.feature.transfer.*.."
     };
+
+    /**
+     * Where {@code frame} and {@code admin} use a class of {@code feature}. Delete lines; add none.
+     */
+    private static final String USES_OF_FEATURES =
+            """
+            admin.account.AccountTopic -> transfer.StoredSources
+            admin.account.AccountTopic -> transfer.TransferTopic
+            admin.account.AccountTopic -> webhook.feed.LostEvents
+            admin.cluster.AdoptStore -> hold.store.HoldStore
+            admin.cluster.AdoptStore -> hold.store.MatterName
+            admin.cluster.ClusterTopic -> bucket.BucketTopic
+            admin.cluster.ClusterTopic -> bucket.ObjectCommands
+            admin.cluster.ClusterTopic -> hold.store.HoldStore
+            admin.domain.DomainTopic -> webhook.WebhookTopic
+            admin.domain.RemoveDomain -> webhook.domain.EventReceiver
+            admin.domain.ShowDomain -> webhook.domain.EventReceiver
+            admin.earlier.EarlierResults -> bucket.MoveObjects
+            admin.earlier.EarlierResults -> bucket.ReturnObjects
+            admin.earlier.EarlierTopic -> backup.BackupTopic
+            admin.earlier.EarlierTopic -> past.PastTopic
+            admin.earlier.grpc.AdministrationGrpcService -> past.history.AccountHistory
+            admin.earlier.grpc.AdministrationGrpcService -> past.history.RestoreMail
+            frame.access.AccessTopic -> webhook.WebhookTopic
+            frame.access.Dismissals -> webhook.WebhookTopic
+            frame.access.Dismissals -> webhook.domain.EventReceiver
+            frame.access.OwnerRights -> webhook.ReceiverOwners
+            frame.access.OwnerRights -> webhook.domain.EventReceiver
+            frame.access.RemoveAdministrator -> webhook.ListReceivers
+            frame.access.RemoveAdministrator -> webhook.ReceiverOwners
+            frame.access.RemoveAdministrator -> webhook.domain.EventReceiver
+            frame.task.TaskEnds -> webhook.DirectoryEvent
+            frame.task.TaskEnds -> webhook.DirectoryEvents
+            frame.task.TaskEnvironment -> webhook.DirectoryEvents
+            """;
+
+    /** The length of that list. Lower it with the list; never raise it. */
+    private static final int LISTED_USES = 28;
+
+    /** So a reader can skip the features. */
+    @Test
+    void theUsesOfFeaturesOnlyShrink() {
+        Set<String> found = new TreeSet<>();
+        for (JavaClass user : ProjectClasses.ALL.that(resideInAnyPackage(FRAME, ADMIN))) {
+            for (Dependency use : user.getDirectDependenciesFromSelf()) {
+                JavaClass used = use.getTargetClass().getBaseComponentType();
+                if (resideInAPackage(FEATURE).test(used)) {
+                    found.add(fileOf(user) + " -> " + fileOf(used).replaceFirst("feature\\.", ""));
+                }
+            }
+        }
+        assertEquals(USES_OF_FEATURES.strip(), String.join("\n", found));
+        assertEquals(LISTED_USES, found.size());
+    }
+
+    private static String fileOf(JavaClass type) {
+        return type.getName().replaceAll("^io\\.culver\\.node\\.|\\$.*", "");
+    }
+
+    @Test
+    void eachPackageIsFrameAdministrationOrFeature() {
+        check(
+                classes()
+                        .that()
+                        .resideInAPackage("io.culver.node.*..")
+                        .should()
+                        .resideInAnyPackage(FRAME, ADMIN, FEATURE));
+    }
 
     /** So whatever the console can do, a panel can, and with the same checks. */
     @Test
