@@ -25,8 +25,10 @@ import java.util.function.Predicate;
  * continues.
  *
  * @param role of this process, which decides what it may call
+ * @param usesTls whether the node checks that role
  */
-record ReleaseProbe(Channel node, String role, Runnable ifRecent, Runnable ifTooOld) {
+record ReleaseProbe(
+        Channel node, String role, boolean usesTls, Runnable ifRecent, Runnable ifTooOld) {
     void start() {
         // Each role may call this method of 0.6. The request names no process, so none leaves.
         WeightsGrpc.newStub(node)
@@ -36,23 +38,22 @@ record ReleaseProbe(Channel node, String role, Runnable ifRecent, Runnable ifToo
     }
 
     private void askForFifthRelease() {
-        switch (role) {
-            case "mailbox" ->
-                    SweepingGrpc.newStub(node)
-                            .takesSlices(
-                                    TakesSlicesRequest.getDefaultInstance(),
-                                    lastAnswer(ReleaseProbe::isRecent));
-            case "search" ->
-                    ChangesGrpc.newStub(node)
-                            .losses(LossesRequest.getDefaultInstance(), lastAnswer(_ -> true));
-            // Only the role lmtp may call it, but a refusal also shows that the method exists.
-            default ->
-                    DirectoryGrpc.newStub(node)
-                            .expandGroup(
-                                    ExpandGroupRequest.newBuilder()
-                                            .setAddress("probe@invalid")
-                                            .build(),
-                                    lastAnswer(_ -> true));
+        if (role.equals("mailbox")) {
+            SweepingGrpc.newStub(node)
+                    .takesSlices(
+                            TakesSlicesRequest.getDefaultInstance(),
+                            lastAnswer(ReleaseProbe::isRecent));
+        } else if (role.equals("search")) {
+            ChangesGrpc.newStub(node)
+                    .losses(LossesRequest.getDefaultInstance(), lastAnswer(_ -> true));
+        } else if (role.equals("lmtp") || !usesTls) {
+            var request = ExpandGroupRequest.newBuilder().setAddress("probe@invalid").build();
+            DirectoryGrpc.newStub(node).expandGroup(request, lastAnswer(_ -> true));
+        } else {
+            // The other front ends may call no method of 0.5, and a refusal would look like an
+            // attack. They are safe at nodes of 0.3 and 0.4, and recognize older ones by their
+            // missing weights.
+            ifRecent.run();
         }
     }
 

@@ -160,14 +160,17 @@ final class RendezvousBalancer extends LoadBalancer {
                     new WeightStream(
                             node.subchannel.asChannel(),
                             helper,
-                            ring.introduction(),
-                            weight -> {
-                                node.weight = weight;
-                                node.isNew = false;
-                                publish();
-                            });
-            node.weights.start(() -> refuse(node));
+                            ring,
+                            weight -> weigh(node, weight),
+                            () -> refuse(node));
+            node.weights.start();
         }
+    }
+
+    private void weigh(Node node, Weight weight) {
+        node.weight = weight;
+        node.isNew = false;
+        publish();
     }
 
     /** The node counts as failed until its next connection, which may lead to an upgraded one. */

@@ -23,6 +23,7 @@ public final class Ring {
     private final LongAdder losses = new LongAdder();
     private final CountDownLatch firstAnswers = new CountDownLatch(1);
     private final boolean isWeighted;
+    private volatile boolean usesTls;
     private volatile Routes routes;
     private volatile Set<String> known = Set.of();
     private volatile Optional<String> tooOld = Optional.empty();
@@ -39,8 +40,13 @@ public final class Ring {
     }
 
     /** To be called before the channel connects. */
-    public void introduce(Introduction own) {
+    public void introduce(Introduction own, boolean overTls) {
         introduction = Optional.of(own);
+        usesTls = overTls;
+    }
+
+    boolean usesTls() {
+        return usesTls;
     }
 
     Optional<Introduction> introduction() {

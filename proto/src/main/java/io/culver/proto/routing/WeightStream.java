@@ -6,8 +6,8 @@ import io.culver.proto.mailbox.v1.WeightsGrpc;
 import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.LoadBalancer;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -22,6 +22,8 @@ final class WeightStream implements StreamObserver<NodeWeight> {
     private final FollowWeightRequest request;
     private final LoadBalancer.Helper helper;
     private final Consumer<Weight> listener;
+    private final Runnable ifTooOld;
+    private final boolean usesTls;
 
     /** Not the current context: that may belong to any call, and would end the stream with it. */
     private final Context.CancellableContext context = Context.ROOT.withCancellation();
@@ -31,21 +33,27 @@ final class WeightStream implements StreamObserver<NodeWeight> {
     WeightStream(
             Channel node,
             LoadBalancer.Helper helper,
-            Optional<Introduction> own,
-            Consumer<Weight> listener) {
+            Ring ring,
+            Consumer<Weight> listener,
+            Runnable ifTooOld) {
         this.request =
-                own.map(Introduction::request).orElseGet(FollowWeightRequest::getDefaultInstance);
+                ring.introduction()
+                        .map(Introduction::request)
+                        .orElseGet(FollowWeightRequest::getDefaultInstance);
         this.node = node;
         this.helper = helper;
         this.listener = listener;
+        this.usesTls = ring.usesTls();
+        this.ifTooOld = ifTooOld;
     }
 
     /** Opens the stream, unless the node turns out to be too old. */
-    void start(Runnable ifTooOld) {
+    void start() {
         var probe =
                 new ReleaseProbe(
                         node,
                         request.getRole(),
+                        usesTls,
                         () -> whileOpen(this::open),
                         () -> whileOpen(ifTooOld));
         context.run(probe::start);
@@ -74,6 +82,10 @@ final class WeightStream implements StreamObserver<NodeWeight> {
     /** A node that has not reported a weight gets the full weight. */
     @Override
     public void onError(Throwable failure) {
+        if (Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED) {
+            whileOpen(ifTooOld);
+            return;
+        }
         whileOpen(() -> {
             if (!hasWeight) {
                 listener.accept(Weight.FULL);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.ExpandGroupRequest;
 import io.culver.proto.mailbox.v1.ExpandGroupResponse;
+import io.culver.proto.mailbox.v1.FollowWeightRequest;
 import io.culver.proto.mailbox.v1.LeaveRequest;
 import io.culver.proto.mailbox.v1.LeaveResponse;
 import io.culver.proto.mailbox.v1.NodeWeight;
@@ -38,6 +39,7 @@ class ReleaseProbeTest {
     private final String node = "a-" + UUID.randomUUID();
     private final TestNodes nodes = new TestNodes();
     private final Semaphore changes = new Semaphore(0);
+    private boolean usesTls;
 
     @AfterEach
     void stop() {
@@ -51,8 +53,8 @@ class ReleaseProbeTest {
         return ring;
     }
 
-    private static Ring introduced(Ring ring, String role) {
-        ring.introduce(new Introduction(role, "caller", "1"));
+    private Ring introduced(Ring ring, String role) {
+        ring.introduce(new Introduction(role, "caller", "1"), usesTls);
         return ring;
     }
 
@@ -69,6 +71,16 @@ class ReleaseProbeTest {
         }
     }
 
+    /** Reports its weight, but lacks the method {@code Leave}. */
+    private static BindableService fourthOrFifth() {
+        return new WeightsGrpc.WeightsImplBase() {
+            @Override
+            public void follow(FollowWeightRequest request, StreamObserver<NodeWeight> out) {
+                out.onNext(NodeWeight.newBuilder().setPercent(100).build());
+            }
+        };
+    }
+
     private static BindableService recent() {
         return TestNodes.weights(
                 out -> out.onNext(NodeWeight.newBuilder().setPercent(100).build()));
@@ -77,7 +89,7 @@ class ReleaseProbeTest {
     @ParameterizedTest
     @ValueSource(strings = {"mailbox", "search", "lmtp", "frontend-imap", "frontend-http"})
     void eachRoleRecognizesANodeWithoutTheMethods(String role) throws IOException {
-        nodes.start(node);
+        nodes.start(node, fourthOrFifth());
 
         assertEquals(Optional.of(node), tooOldFor(role));
     }
@@ -91,6 +103,7 @@ class ReleaseProbeTest {
                         .build();
         nodes.start(
                 node,
+                fourthOrFifth(),
                 new SweepingGrpc.SweepingImplBase() {
                     @Override
                     public void takesSlices(
@@ -107,15 +120,33 @@ class ReleaseProbeTest {
     void aRefusalShowsThatTheNodeHasTheMethod() throws IOException {
         nodes.start(
                 node,
+                fourthOrFifth(),
                 new DirectoryGrpc.DirectoryImplBase() {
                     @Override
                     public void expandGroup(
                             ExpandGroupRequest request, StreamObserver<ExpandGroupResponse> out) {
-                        out.onError(Status.PERMISSION_DENIED.asException());
+                        out.onError(Status.UNAVAILABLE.asException());
                     }
                 });
 
+        assertEquals(Optional.empty(), tooOldFor("lmtp"));
+    }
+
+    /** If it tried the method of 0.5, it would take the node for too old. */
+    @Test
+    void withTlsAFrontEndMakesNoCallThatItsRoleForbids() throws IOException {
+        usesTls = true;
+        nodes.start(node, fourthOrFifth());
+
         assertEquals(Optional.empty(), tooOldFor("frontend-imap"));
+    }
+
+    @Test
+    void withTlsAFrontEndRecognizesANodeWithoutWeights() throws IOException {
+        usesTls = true;
+        nodes.start(node);
+
+        assertEquals(Optional.of(node), tooOldFor("frontend-imap"));
     }
 
     @Test

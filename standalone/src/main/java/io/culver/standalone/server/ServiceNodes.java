@@ -43,7 +43,7 @@ final class ServiceNodes {
         NettyChannelBuilder builder = GrpcServers.networkChannel(target, trust.channel(service));
         Ring ring =
                 service == ProcessRole.MAILBOX ? Nodes.weightedRing(builder) : Nodes.ring(builder);
-        ring.introduce(process.introduction());
+        ring.introduce(process.introduction(), trust.callsWithTls());
         ManagedChannel channel;
         try {
             channel = builder.build();

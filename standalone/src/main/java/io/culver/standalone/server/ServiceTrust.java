@@ -117,9 +117,13 @@ final class ServiceTrust {
 
     /** For calls to processes of this role. */
     ChannelCredentials channel(ProcessRole service) {
-        return tls.isEmpty() || settings.insecurePlaintext()
-                ? InsecureChannelCredentials.create()
-                : tls.get().channel(service);
+        return callsWithTls()
+                ? tls.orElseThrow().channel(service)
+                : InsecureChannelCredentials.create();
+    }
+
+    boolean callsWithTls() {
+        return tls.isPresent() && !settings.insecurePlaintext();
     }
 
     /** Refuses calls of processes whose role may not make them. */

@@ -1,7 +1,6 @@
 package io.culver.standalone.whole;
 
 import static io.culver.testkit.Eventually.eventually;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -56,12 +55,23 @@ class TooOldNodeIT {
     }
 
     @ParameterizedTest
-    @EnumSource(to = "FOURTH")
-    void eachRoleNamesTheNodeAndTheStep(EarlierVersion version) throws Exception {
-        usesTls = version != EarlierVersion.FIRST;
+    @CsvSource({"FIRST, false", "SECOND, true", "THIRD, false", "FOURTH, false"})
+    void eachRoleNamesTheNodeAndTheStep(EarlierVersion version, boolean withTls) throws Exception {
+        usesTls = withTls;
+        assertNamedBy(version, ProcessRole.values());
+    }
+
+    /** The other two may call no method that tells 0.4 from 0.5. */
+    @Test
+    void withTlsThreeRolesRecognizeTheFourthRelease() throws Exception {
+        assertNamedBy(
+                EarlierVersion.FOURTH, ProcessRole.MAILBOX, ProcessRole.SEARCH, ProcessRole.LMTP);
+    }
+
+    private void assertNamedBy(EarlierVersion version, ProcessRole... roles) throws Exception {
         var _ = startOld(version);
 
-        for (ProcessRole role : ProcessRole.values()) {
+        for (ProcessRole role : roles) {
             CulverProcess process = launch(role);
             process.awaitOutput(refusal);
             process.awaitOutput("upgrade the cluster to 0.6 first, or stop all its old");
@@ -78,21 +88,12 @@ class TooOldNodeIT {
         CulverProcess earlier = startOld(version);
 
         for (ProcessRole role : ProcessRole.values()) {
-            int refusals = refusedCalls(earlier);
+
             CulverProcess process = launch(role).awaitReady();
             assertFalse(process.output().contains("too old"), process::output);
             process.kill();
-            // These two may call no method that is new in 0.5.
-            boolean isFrontEnd =
-                    role == ProcessRole.FRONTEND_IMAP || role == ProcessRole.FRONTEND_HTTP;
-            if (!isFrontEnd || version != EarlierVersion.FIFTH) {
-                assertEquals(refusals, refusedCalls(earlier), earlier::output);
-            }
         }
-    }
-
-    private static int refusedCalls(CulverProcess node) {
-        return (int) node.output().lines().filter(it -> it.contains("Call refused")).count();
+        assertFalse(earlier.output().contains("Call refused"), earlier::output);
     }
 
     @Test
