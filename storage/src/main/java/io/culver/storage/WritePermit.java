@@ -7,8 +7,8 @@ import java.util.function.Supplier;
  * Decides whether the work of the current thread may still write, and learns when it has. Each
  * store asks right before each write, so work that was given up stops wherever it is. ADR 0099
  *
- * <p>Work that continues on another thread must take its permit along. Commands of mail programs
- * and deliveries have {@link #NONE}.
+ * <p>{@link Parallel} takes the permit along to other threads. Commands of mail programs and
+ * deliveries have {@link #NONE}.
  */
 public final class WritePermit {
     /** Allows all writes. */

@@ -11,6 +11,7 @@ import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.model.login.AppPassword;
 import io.culver.model.login.LoginClient;
+import io.culver.storage.Parallel;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Instant;
@@ -122,7 +123,10 @@ public final class AppPasswords {
         found.ifPresent(password -> {
             check(password.terms(), client);
             if (isWorthRecording(password)) {
-                background.execute(() -> recordUse(account, password, client.address()));
+                Parallel.detach(
+                        "no login waits for this",
+                        background,
+                        () -> recordUse(account, password, client.address()));
             }
         });
         return found;

@@ -9,12 +9,12 @@ import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.storage.Parallel;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** Finds one address for each user of a group. */
@@ -36,8 +36,7 @@ record GroupMembers(AccountDirectory directory, Groups groups, NameForms forms) 
                 user ->
                         entry(group, user.getKey(), user.getValue())
                                 .flatMap(it -> addressOf(it, address));
-        return users.entrySet().stream()
-                .gather(Gatherers.mapConcurrent(DomainLimits.AT_ONCE, find))
+        return Parallel.map(DomainLimits.AT_ONCE, users.entrySet(), find).stream()
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(LoginName::value))
                 .toList();

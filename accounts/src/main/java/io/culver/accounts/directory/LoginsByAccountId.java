@@ -18,6 +18,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.login.PastNames;
+import io.culver.storage.Parallel;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -31,7 +32,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -140,15 +140,10 @@ public final class LoginsByAccountId {
                         record(entry.account(), entry.login());
                     }
                 };
-        DirectorySlice.ALL.stream()
-                .gather(
-                        Gatherers.mapConcurrent(
-                                RecordedNameLimits.SLICES_AT_ONCE,
-                                slice -> {
-                                    directory.forEach(slice, visitor);
-                                    return slice;
-                                }))
-                .forEach(_ -> {});
+        Parallel.forEach(
+                RecordedNameLimits.SLICES_AT_ONCE,
+                DirectorySlice.ALL,
+                slice -> directory.forEach(slice, visitor));
     }
 
     /** Runs a change of the directory that gives an account another name, or its first one. */

@@ -22,6 +22,7 @@ import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.PastAlarms;
 import io.culver.model.login.PastLogins;
+import io.culver.storage.Parallel;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -236,7 +237,8 @@ public final class LoginHistory {
 
     private void writeLater(Kind kind, PastLogins logins) {
         try {
-            background.execute(() -> write(kind, logins));
+            Parallel.detach(
+                    "holds the logins of many calls", background, () -> write(kind, logins));
         } catch (RejectedExecutionException _) {
             unrecorded.add(logins, "Too many logins wait to be written");
         }

@@ -10,6 +10,7 @@ import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.Octets;
+import io.culver.storage.Parallel;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -131,13 +132,7 @@ public final class DomainIndex {
                         .filter(it -> forms.domainOf(it.login()).filter(wanted).isPresent())
                         .flatMap(it -> row(Name.of(it)).stream())
                         .collect(Collectors.groupingBy(Registry.Row::section));
-        var _ =
-                Concurrently.map(
-                        sections.values(),
-                        rows -> {
-                            rows.forEach(this::add);
-                            return true;
-                        });
+        Parallel.forEach(DomainLimits.AT_ONCE, sections.values(), rows -> rows.forEach(this::add));
         return page.next();
     }
 
@@ -183,8 +178,11 @@ public final class DomainIndex {
      */
     public AccountDirectory.Page page(DomainName domain, Optional<LoginName> after, int limit) {
         Names found = names(domain, after, limit);
+        List<Optional<DirectoryEntry>> entries =
+                Parallel.map(
+                        DomainLimits.AT_ONCE, found.names, it -> entry(it, directory::findQuickly));
         return new AccountDirectory.Page(
-                Concurrently.map(found.names, it -> entry(it, directory::findQuickly)).stream()
+                entries.stream()
                         .flatMap(Optional::stream)
                         .map(it -> new AccountDirectory.Page.Entry(it.login(), it))
                         .toList(),
@@ -196,7 +194,8 @@ public final class DomainIndex {
         int each = 2 * limit / DomainLimits.SECTIONS + DomainLimits.SECTIONS;
         String start = after.map(it -> it + " ~").orElse(""); // after all ids
         List<List<String>> sections =
-                Concurrently.map(
+                Parallel.map(
+                        DomainLimits.AT_ONCE,
                         IntStream.range(0, DomainLimits.SECTIONS).boxed().toList(),
                         number ->
                                 registry.list(section(domain, number), start, each).stream()

@@ -15,6 +15,7 @@ import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.storage.Parallel;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -165,7 +166,8 @@ final class DomainUsageUpdates {
                 || ledger.reservations().stream().anyMatch(it -> accounts.contains(it.account()))) {
             return Optional.empty();
         }
-        List<Reservation> more = Concurrently.map(changes, it -> reservation(domain, ledger, it));
+        List<Reservation> more =
+                Parallel.map(DomainLimits.AT_ONCE, changes, it -> reservation(domain, ledger, it));
         Ledger settled = ledger.withoutReservations();
         Optional<MailException> refusal = settled.refusalOf(settled.reserving(more));
         if (refusal.isPresent()) {
@@ -207,7 +209,10 @@ final class DomainUsageUpdates {
             return false;
         }
         List<Share> shares =
-                Concurrently.map(reserved.reservations, it -> record(domain, reserved.count, it));
+                Parallel.map(
+                        DomainLimits.AT_ONCE,
+                        reserved.reservations,
+                        it -> record(domain, reserved.count, it));
         var _ =
                 ledgers.change(
                         domain,

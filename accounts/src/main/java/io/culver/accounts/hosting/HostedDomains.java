@@ -18,6 +18,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
+import io.culver.storage.Parallel;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -221,14 +222,10 @@ public final class HostedDomains {
     }
 
     private void endMemberships(List<DomainIndex.Name> names, DomainName domain, Ledger ledger) {
-        var _ =
-                Concurrently.map(
-                        names,
-                        name -> {
-                            rows.setMembership(
-                                    name.account(), domain, ledger.count(), Optional.empty());
-                            return true;
-                        });
+        Parallel.forEach(
+                DomainLimits.AT_ONCE,
+                names,
+                it -> rows.setMembership(it.account(), domain, ledger.count(), Optional.empty()));
     }
 
     /**

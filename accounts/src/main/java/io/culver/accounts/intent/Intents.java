@@ -9,6 +9,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.storage.Parallel;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.WritePermit;
 import java.time.Clock;
@@ -23,7 +24,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,7 +92,7 @@ public final class Intents {
      */
     public Optional<Intent> find(LoginName name) {
         return DirectorySlice.ALL.stream()
-                .gather(Gatherers.mapConcurrent(DomainLimits.AT_ONCE, rows::listIfReadable))
+                .gather(Parallel.mapping(DomainLimits.AT_ONCE, rows::listIfReadable))
                 .flatMap(List::stream)
                 .map(IntentRows.Stored::intent)
                 .filter(it -> it.names().contains(name))

@@ -16,6 +16,7 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.login.Identity;
 import io.culver.model.login.SessionFilter;
+import io.culver.storage.Parallel;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
@@ -29,7 +30,6 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 
 /**
  * Signs, checks and renews grants. A front end gets a grant as a token: {@code 1 key-id signature
@@ -113,11 +113,10 @@ public final class Grants {
         Map<Grant, SessionEnds.Read> reads =
                 sessionEnds.newerThan(grants.stream().flatMap(Optional::stream).toList());
         Map<Grant, Optional<Renewed>> renewed = new HashMap<>();
-        reads.entrySet().stream()
-                .collect(Collectors.groupingBy(it -> it.getKey().account()))
-                .values()
-                .stream()
-                .gather(Gatherers.mapConcurrent(DomainLimits.AT_ONCE, this::renew))
+        var byAccount =
+                reads.entrySet().stream()
+                        .collect(Collectors.groupingBy(it -> it.getKey().account()));
+        Parallel.map(DomainLimits.AT_ONCE, byAccount.values(), this::renew)
                 .forEach(renewed::putAll);
         return grants.stream()
                 .map(it -> it.flatMap(grant -> renewed.getOrDefault(grant, Optional.empty())))

@@ -8,6 +8,7 @@ import io.culver.model.BlobId;
 import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
 import io.culver.model.Octets;
+import io.culver.storage.Parallel;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -65,7 +66,7 @@ final class ChunksAhead {
         begun.keySet().retainAll(next);
         Chunk wanted = next.removeFirst();
         for (Chunk chunk : next) {
-            var _ = begun.computeIfAbsent(chunk, _ -> threads.submit(() -> get(chunk)));
+            var _ = begun.computeIfAbsent(chunk, _ -> Parallel.begin(threads, () -> get(chunk)));
         }
         Future<Octets> read = begun.remove(wanted);
         return read == null ? get(wanted) : Reads.await(read);

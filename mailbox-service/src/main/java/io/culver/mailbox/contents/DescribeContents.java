@@ -9,6 +9,7 @@ import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MetaPart;
 import io.culver.model.Octets;
+import io.culver.storage.Parallel;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -111,11 +112,11 @@ public final class DescribeContents {
     }
 
     private Future<Map<EmailId, Octets>> readSortKeys(AccountId account, List<EmailId> page) {
-        return threads.submit(() -> messages.sortKeys(account, page));
+        return Parallel.begin(threads, () -> messages.sortKeys(account, page));
     }
 
     private Future<MetaPage> read(AccountId account, List<EmailId> page, Set<MetaPart> parts) {
-        return threads.submit(() -> messages.get(account, page, parts));
+        return Parallel.begin(threads, () -> messages.get(account, page, parts));
     }
 
     private static List<EmailId> page(List<EmailId> emails, int first) {

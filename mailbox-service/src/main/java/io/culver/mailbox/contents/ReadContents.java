@@ -17,6 +17,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.Span;
+import io.culver.storage.Parallel;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -211,8 +212,8 @@ public final class ReadContents {
                 return Optional.empty();
             }
             SequencedMap<EmailId, Blob> next = next(first, room);
-            return Optional.of(
-                    new Ahead(first, next.size(), threads.submit(() -> fetch(next, room))));
+            Future<Beginnings> read = Parallel.begin(threads, () -> fetch(next, room));
+            return Optional.of(new Ahead(first, next.size(), read));
         }
 
         private Beginnings fetch(SequencedMap<EmailId, Blob> next, long octetsMax) {

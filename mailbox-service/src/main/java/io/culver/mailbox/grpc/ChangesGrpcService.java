@@ -43,6 +43,7 @@ import io.culver.proto.mailbox.v1.WatchRequest;
 import io.culver.proto.mailbox.v1.WatchResponse;
 import io.culver.proto.server.CallingFrontEnd;
 import io.culver.proto.server.Unary;
+import io.culver.storage.Parallel;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
@@ -164,7 +165,7 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
                         watches.begin(CallingFrontEnd.current().shown()),
                         watches.sessions(),
                         new PacedObserver<>(responses));
-        threads.execute(stream::send);
+        Parallel.start(threads, stream::send);
         return stream;
     }
 

@@ -21,6 +21,7 @@ import io.culver.proto.mailbox.v1.ResumeReceiversRequest;
 import io.culver.proto.mailbox.v1.SweepRequest;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.routing.Nodes;
+import io.culver.storage.Parallel;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class PeerNodes implements Peers {
         this.isThisNode = isThisNode;
         sweepers = new PeerSweepers(nodes::at, nodes.ring()::nodeOf);
         nodes.ring().listen(sweepers::forgetAnswers);
-        nodes.ring().listen(() -> threads.execute(this::findSelf));
+        nodes.ring().listen(() -> Parallel.detach("serves no call", threads, this::findSelf));
     }
 
     private synchronized void findSelf() {

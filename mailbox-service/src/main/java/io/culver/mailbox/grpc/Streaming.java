@@ -3,6 +3,7 @@ package io.culver.mailbox.grpc;
 import com.google.protobuf.MessageLite;
 import io.culver.mailbox.work.Step;
 import io.culver.proto.server.Streams;
+import io.culver.storage.Parallel;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;
@@ -53,7 +54,7 @@ public final class Streaming implements Streams {
                     }
                 };
         // If the caller cancels this call, the context cancels the calls that the handler makes.
-        threads.execute(Context.current().wrap(work));
+        Parallel.start(threads, Context.current().wrap(work));
     }
 
     private static int size(Object response) {

@@ -4,6 +4,7 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.proto.routing.Routes;
+import io.culver.storage.Parallel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class AccountsInUse {
     /** Begins to store what only this node knows of its accounts, as some are about to move. */
     public void prepareMove() {
         if (isPreparing.compareAndSet(false, true)) {
-            threads.execute(this::storeRecentMarks);
+            Parallel.detach("for the next owners", threads, this::storeRecentMarks);
         }
     }
 
@@ -77,7 +78,7 @@ public final class AccountsInUse {
             if (left <= 0 || !turns.tryAcquire(left, TimeUnit.NANOSECONDS)) {
                 return;
             }
-            threads.execute(() -> load(account, done));
+            Parallel.start(threads, () -> load(account, done));
         }
         var _ = done.tryAcquire(accounts.size(), end - System.nanoTime(), TimeUnit.NANOSECONDS);
     }

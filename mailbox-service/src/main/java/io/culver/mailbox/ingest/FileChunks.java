@@ -7,12 +7,12 @@ import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.Parallel;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /** Stores files of search indexes in chunks, as messages are. */
@@ -57,14 +57,14 @@ public final class FileChunks {
      * prefetches a few chunks. Can fail with {@code NO_SUCH_MESSAGE} or {@code CORRUPTION}.
      */
     public void read(BlobId blob, DataSize size, Consumer<Octets> sink) {
-        Deque<CompletableFuture<byte[]>> ahead = new ArrayDeque<>();
+        Deque<Future<byte[]>> ahead = new ArrayDeque<>();
         int count = count(size);
         for (int next = 0; next < count || !ahead.isEmpty(); ) {
             while (next < count && ahead.size() < MailboxLimits.CHUNKS_AHEAD) {
                 int index = next++;
-                ahead.add(CompletableFuture.supplyAsync(() -> chunk(blob, size, index), threads));
+                ahead.add(Parallel.begin(threads, () -> chunk(blob, size, index)));
             }
-            sink.accept(Octets.wrap(await(ahead.remove())));
+            sink.accept(Octets.wrap(Parallel.await(ahead.remove())));
         }
     }
 
@@ -85,14 +85,6 @@ public final class FileChunks {
         long start = (long) index * MailboxLimits.CHUNK_OCTETS;
         int length = (int) Math.min(size.octets() - start, MailboxLimits.CHUNK_OCTETS);
         return ChunkFormat.decode(blob, index, blobs.get(blob, index), length);
-    }
-
-    private static byte[] await(CompletableFuture<byte[]> chunk) {
-        try {
-            return chunk.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof MailException refusal ? refusal : e;
-        }
     }
 
     /** Deletes a file; succeeds if it does not exist. */

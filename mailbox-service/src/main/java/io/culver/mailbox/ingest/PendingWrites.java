@@ -3,7 +3,7 @@ package io.culver.mailbox.ingest;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.storage.WritePermit;
+import io.culver.storage.Parallel;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
@@ -33,8 +33,7 @@ public final class PendingWrites {
         throwFailure();
         room.acquireUninterruptibly();
         try {
-            WritePermit permit = WritePermit.current();
-            threads.execute(() -> permit.run(() -> runInTurn(write)));
+            Parallel.start(threads, () -> runInTurn(write));
         } catch (RejectedExecutionException _) {
             room.release();
             throw new MailException(MailError.UNAVAILABLE, "Shutting down");

@@ -10,10 +10,10 @@ import io.culver.model.Life;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.storage.Parallel;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.stream.Gatherers;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -47,10 +47,7 @@ public final class AccountLosses {
 
     /** The loss of each account for search nodes, in the same order. */
     public List<ModSeq> last(List<AccountId> accounts) {
-        return accounts.stream()
-                .gather(Gatherers.windowFixed(READS_AT_ONCE))
-                .flatMap(some -> Parallel.map(environment.executor(), some, this::report).stream())
-                .toList();
+        return Parallel.map(environment.executor(), READS_AT_ONCE, accounts, this::report);
     }
 
     /** The last loss, by two reads. Zero also if the account is deleted, or cannot be read now. */

@@ -16,6 +16,7 @@ import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Quota;
 import io.culver.model.QuotaLimits;
+import io.culver.storage.Parallel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -266,11 +266,11 @@ public final class AccountOwners implements AutoCloseable {
      * Stores from which messages sessions have taken \Recent, for the next owner of each account.
      */
     public void storeRecentMarks() {
-        owners.all().stream()
-                .filter(AccountOwner::hasUnstoredClaims)
-                .gather(Gatherers.windowFixed(CheckpointLimits.CLOSED_AT_ONCE))
-                .forEach(some ->
-                        Parallel.map(environment.executor(), some, AccountOwners::storeClaims));
+        Parallel.forEach(
+                environment.executor(),
+                CheckpointLimits.CLOSED_AT_ONCE,
+                owners.all().stream().filter(AccountOwner::hasUnstoredClaims).toList(),
+                AccountOwner::storeClaims);
     }
 
     /**
@@ -281,11 +281,6 @@ public final class AccountOwners implements AutoCloseable {
         var _ =
                 new OutlineRow(account, environment.log())
                         .write(StoredOutline.NONE.with(RecentMarks.aboveAll(arrived)));
-    }
-
-    private static boolean storeClaims(AccountOwner owner) {
-        owner.storeClaims();
-        return true;
     }
 
     /** Reads a log for another site, whatever its status is. */

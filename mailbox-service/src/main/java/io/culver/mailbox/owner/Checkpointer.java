@@ -6,6 +6,7 @@ import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.storage.Parallel;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -63,7 +64,10 @@ final class Checkpointer {
         if (timeline.known().filter(schedule::isDue).isPresent()
                 && isRequested.compareAndSet(false, true)) {
             try {
-                environment.executor().execute(this::checkpointAsRequested);
+                Parallel.detach(
+                        "saves what is committed",
+                        environment.executor(),
+                        this::checkpointAsRequested);
             } catch (RejectedExecutionException _) {
                 isRequested.set(false); // the node is stopping, and writes a checkpoint then
             }

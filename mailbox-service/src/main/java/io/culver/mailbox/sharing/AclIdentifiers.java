@@ -12,7 +12,6 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Request;
-import io.culver.mailbox.owner.Parallel;
 import io.culver.model.AccountId;
 import io.culver.model.AclEntry;
 import io.culver.model.AclIdentifier;
@@ -22,6 +21,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Rights;
 import io.culver.proto.log.AuditLine;
+import io.culver.storage.Parallel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -141,7 +142,8 @@ public final class AclIdentifiers {
 
     /** Begins {@link #sharing(AccountId)}, so that the caller can read the account meanwhile. */
     public Supplier<Groups.Sharing> beginSharing(AccountId user) {
-        return Parallel.begin(threads, () -> sharing(user));
+        Future<Groups.Sharing> read = Parallel.begin(threads, () -> sharing(user));
+        return () -> Parallel.await(read);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
+import io.culver.storage.Parallel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Gatherers;
 
 /**
  * The positions of receivers in the logs of accounts. An account has a row only while its log may
@@ -79,7 +79,7 @@ public interface LogPositions {
         return receiver.slices().stream()
                 .filter(slices)
                 .gather(
-                        Gatherers.mapConcurrent(
+                        Parallel.mapping(
                                 ReceiverLimits.SLICES_AT_ONCE,
                                 slice -> {
                                     List<AccountId> found = new ArrayList<>();

@@ -3,7 +3,6 @@ package io.culver.mailbox.upkeep;
 import io.culver.accounts.directory.MailLifecycle;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.owner.Parallel;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
@@ -15,6 +14,7 @@ import io.culver.model.NameForm;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.SpecialUse;
+import io.culver.storage.Parallel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.stream.Gatherers;
 
 /** Creates, closes and removes the logs of accounts that are added and deleted. */
 public final class AccountLogLifecycle implements MailLifecycle {
@@ -87,9 +86,7 @@ public final class AccountLogLifecycle implements MailLifecycle {
     /** One read for each, without loading them. An account has a log before it has a name. */
     @Override
     public List<AccountId> existing(List<AccountId> accounts) {
-        return accounts.stream()
-                .gather(Gatherers.windowFixed(READS_AT_ONCE))
-                .flatMap(some -> Parallel.map(threads, some, this::ifExisting).stream())
+        return Parallel.map(threads, READS_AT_ONCE, accounts, this::ifExisting).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }

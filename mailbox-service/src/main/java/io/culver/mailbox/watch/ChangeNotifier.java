@@ -4,6 +4,7 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.storage.Parallel;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
@@ -45,7 +46,7 @@ public final class ChangeNotifier {
             changed(account, waiting);
         } else if (waiting == null) {
             try {
-                threads.execute(() -> send(account));
+                Parallel.detach("announces what is committed", threads, () -> send(account));
             } catch (RejectedExecutionException _) {
                 pending.remove(account); // this node is shutting down
             }

@@ -5,6 +5,7 @@ import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.storage.Parallel;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,7 @@ final class CheckQueue {
     /** Adds a check, in place of one that waits for the same account. */
     void add(AccountId account, Runnable check) {
         if (enqueue(account, check)) {
-            threads.execute(this::runAll);
+            Parallel.detach("serves all watches", threads, this::runAll);
         }
     }
 

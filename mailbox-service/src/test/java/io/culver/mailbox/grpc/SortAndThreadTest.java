@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.culver.mailbox.owner.Parallel;
 import io.culver.model.Flags;
 import io.culver.model.MailError;
 import io.culver.model.SearchCriteria;
@@ -26,6 +25,7 @@ import io.culver.proto.mailbox.v1.SortRequest;
 import io.culver.proto.mailbox.v1.SortResponse;
 import io.culver.proto.mailbox.v1.ThreadRequest;
 import io.culver.proto.mailbox.v1.ThreadResponse;
+import io.culver.storage.Parallel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

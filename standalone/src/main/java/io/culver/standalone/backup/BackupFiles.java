@@ -53,10 +53,9 @@ final class BackupFiles {
     /** Fails unless every node has a copy of its own with all files. */
     Map<String, Manifest.Copy> checkPresence() throws IOException {
         Map<String, Manifest.Copy> copies = new ConcurrentSkipListMap<>();
-        Concurrently.run(
+        Job.runAll(
                 nodes.stream()
-                        .<Concurrently.Job>map(
-                                it -> () -> copies.put(it.node(), it.checkPresence()))
+                        .<Job>map(it -> () -> copies.put(it.node(), it.checkPresence()))
                         .toList(),
                 LOOKUPS_AT_ONCE);
         Map<String, String> origins = new HashMap<>();
@@ -77,11 +76,11 @@ final class BackupFiles {
      * @param progress receives the size of each file that is sound; called by several threads
      */
     void checkContents(LongConsumer progress) throws IOException {
-        List<Concurrently.Job> jobs = new ArrayList<>();
+        List<Job> jobs = new ArrayList<>();
         for (NodeCopy node : nodes) {
             node.files().forEach(file -> jobs.add(() -> progress.accept(node.checkContent(file))));
         }
-        Concurrently.run(jobs, Runtime.getRuntime().availableProcessors());
+        Job.runAll(jobs, Runtime.getRuntime().availableProcessors());
     }
 
     /**

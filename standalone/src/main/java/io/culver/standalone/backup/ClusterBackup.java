@@ -373,8 +373,6 @@ public final class ClusterBackup {
     }
 
     static void onAll(Plan plan, int atOnce, NodeJob job) throws IOException {
-        Concurrently.run(
-                plan.nodes().stream().<Concurrently.Job>map(node -> () -> job.on(node)).toList(),
-                atOnce);
+        Job.runAll(plan.nodes().stream().<Job>map(node -> () -> job.on(node)).toList(), atOnce);
     }
 }

@@ -173,7 +173,7 @@ public final class ClusterRestore {
     private void load(Plan plan, BackupFiles files) throws IOException {
         Path links = Files.createTempDirectory("culver-restore-");
         try {
-            List<Concurrently.Job> jobs = new ArrayList<>();
+            List<Job> jobs = new ArrayList<>();
             for (String table : plan.loadedTables()) {
                 List<List<List<Path>>> parts =
                         files.sstables(table).stream()
@@ -193,7 +193,7 @@ public final class ClusterRestore {
                     jobs.add(() -> load(what, part, place));
                 }
             }
-            Concurrently.run(jobs, LOADERS);
+            Job.runAll(jobs, LOADERS);
         } finally {
             PrivateFiles.deleteDirectory(links);
         }

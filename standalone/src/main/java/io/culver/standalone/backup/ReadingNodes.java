@@ -81,9 +81,9 @@ record ReadingNodes(List<Member> nodes, NodeCommands commands, Progress progress
 
     /** Fails unless the line succeeds on every node. */
     void tryOnAll(String what, String line) throws IOException {
-        Concurrently.run(
+        Job.runAll(
                 nodes.stream()
-                        .<Concurrently.Job>map(it ->
+                        .<Job>map(it ->
                                 () ->
                                         Shell.runOnNode(
                                                 what + " on node " + it.address(),
@@ -134,8 +134,8 @@ record ReadingNodes(List<Member> nodes, NodeCommands commands, Progress progress
 
     private void run(List<NodeJob> jobs, int attempts) throws IOException {
         BlockingQueue<Member> free = new LinkedBlockingQueue<>(nodes);
-        Concurrently.run(
-                jobs.stream().<Concurrently.Job>map(it -> () -> run(it, free, attempts)).toList(),
+        Job.runAll(
+                jobs.stream().<Job>map(it -> () -> run(it, free, attempts)).toList(),
                 Math.min(nodes.size(), commands.atOnce()));
     }
 

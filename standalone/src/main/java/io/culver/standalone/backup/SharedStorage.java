@@ -147,14 +147,14 @@ public final class SharedStorage {
                 return;
             }
         }
-        List<Concurrently.Job> jobs = new ArrayList<>();
+        List<Job> jobs = new ArrayList<>();
         for (String name : unused) {
             jobs.add(() -> {
                 Files.deleteIfExists(files.resolve(name + ".sha256"));
                 Files.deleteIfExists(files.resolve(name));
             });
         }
-        Concurrently.run(jobs, DELETIONS_AT_ONCE);
+        Job.runAll(jobs, DELETIONS_AT_ONCE);
         progress.step("deleted %s files that no backup needs".formatted(unused.size()));
     }
 

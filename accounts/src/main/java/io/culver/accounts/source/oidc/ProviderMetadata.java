@@ -8,6 +8,7 @@ import com.nimbusds.jose.proc.SecurityContext;
 import io.culver.accounts.source.Outage;
 import io.culver.accounts.source.oidc.ProviderRequests.WrongResponse;
 import io.culver.model.login.SignOnRefusal;
+import io.culver.storage.Parallel;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -63,7 +64,7 @@ final class ProviderMetadata implements JWKSource<SecurityContext> {
             }
         } else if (isDue(known, known.failure().isEmpty() ? AGE : INTERVAL)
                 && reading.tryAcquire()) {
-            Thread.ofVirtual().start(this::replace);
+            Parallel.detach("serves later logins", Parallel.NEW_THREADS, this::replace);
         }
         return keys;
     }

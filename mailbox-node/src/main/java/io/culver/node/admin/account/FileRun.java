@@ -1,7 +1,6 @@
 package io.culver.node.admin.account;
 
 import io.culver.accounts.directory.NameForms;
-import io.culver.mailbox.owner.Parallel;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -10,7 +9,7 @@ import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.StoredFile;
 import io.culver.node.frame.api.StoredFiles;
 import io.culver.node.frame.api.Topic;
-import io.culver.storage.WritePermit;
+import io.culver.storage.Parallel;
 import io.culver.transfer.InvalidInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -181,7 +180,7 @@ final class FileRun implements AccountFile.Visitor {
     }
 
     private void takeWaiting() {
-        Parallel.map(on.topic().threads(), waiting, WritePermit.current()::get)
+        Parallel.map(on.topic().threads(), waiting, Supplier::get)
                 .forEach(it -> it.ifPresent(refusals::add));
         waiting.clear();
         waitingNames.clear();

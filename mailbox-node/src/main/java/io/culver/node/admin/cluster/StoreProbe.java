@@ -1,9 +1,11 @@
 package io.culver.node.admin.cluster;
 
 import io.culver.model.LoginName;
+import io.culver.storage.Parallel;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -31,14 +33,26 @@ final class StoreProbe implements BooleanSupplier {
     /** Returns as soon as the store has answered once, or has failed for all accounts. */
     @Override
     public boolean getAsBoolean() {
-        var answers = new CompletableFuture<Boolean>();
-        CompletableFuture<?>[] reads =
-                NAMES.stream()
-                        .map(name ->
-                                CompletableFuture.runAsync(() -> lookUp.accept(name), threads)
-                                        .thenRun(() -> answers.complete(true)))
-                        .toArray(CompletableFuture<?>[]::new);
-        var _ = CompletableFuture.allOf(reads).whenComplete((_, _) -> answers.complete(false));
-        return answers.join();
+        BlockingQueue<Boolean> answers = new LinkedBlockingQueue<>();
+        NAMES.forEach(name -> Parallel.start(threads, () -> answers.add(isAnswered(name))));
+        try {
+            for (int i = 0; i < NAMES.size(); i++) {
+                if (answers.take()) {
+                    return true;
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+
+    private boolean isAnswered(LoginName name) {
+        try {
+            lookUp.accept(name);
+            return true;
+        } catch (RuntimeException _) {
+            return false;
+        }
     }
 }

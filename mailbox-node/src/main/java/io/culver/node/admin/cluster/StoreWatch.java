@@ -1,12 +1,15 @@
 package io.culver.node.admin.cluster;
 
+import io.culver.storage.Parallel;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -20,7 +23,7 @@ final class StoreWatch {
     private final BooleanSupplier probe;
     private final Executor threads;
     private final Clock clock;
-    private CompletableFuture<?> running = CompletableFuture.completedFuture(true);
+    private Optional<Future<Boolean>> running = Optional.empty();
     private Instant asked = Instant.EPOCH;
     private volatile Optional<Instant> awaySince = Optional.empty();
 
@@ -32,7 +35,7 @@ final class StoreWatch {
 
     /** Waits for a new answer. */
     void refresh() {
-        ask().join();
+        var _ = Parallel.await(ask());
     }
 
     /** The last answer. If that is old, the store is asked for the next caller. */
@@ -43,19 +46,25 @@ final class StoreWatch {
         return awaySince;
     }
 
-    private synchronized CompletableFuture<?> ask() {
-        if (running.isDone()) {
+    private synchronized Future<Boolean> ask() {
+        if (running.map(Future::isDone).orElse(true)) {
             Instant now = clock.instant();
             asked = now;
-            running =
-                    CompletableFuture.supplyAsync(probe::getAsBoolean, threads)
-                            .completeOnTimeout(false, PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                            .thenAccept(it -> note(it, now));
+            running = Optional.of(Parallel.begin(threads, () -> check(now)));
         }
-        return running;
+        return running.orElseThrow();
     }
 
-    private void note(boolean responds, Instant time) {
+    private boolean check(Instant time) throws ExecutionException, InterruptedException {
+        boolean responds;
+        try {
+            responds =
+                    Parallel.begin(threads, probe::getAsBoolean)
+                            .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        } catch (TimeoutException _) {
+            responds = false;
+        }
         awaySince = responds ? Optional.empty() : Optional.of(awaySince.orElse(time));
+        return responds;
     }
 }

@@ -9,10 +9,10 @@ import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Paged;
 import io.culver.node.frame.api.Right;
+import io.culver.storage.Parallel;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Gatherers;
 
 /** One read for each domain. */
 @Description(
@@ -44,14 +44,11 @@ public record ListDomains(
                                 .sorted(Comparator.comparing(DomainName::value))
                                 .limit(pageSize())
                                 .toList();
+        List<Optional<Domain>> found =
+                Parallel.map(
+                        AT_ONCE, names, name -> all.find(name).map(it -> Domain.of(name, it, on)));
         return new Page(
-                names.stream()
-                        .gather(
-                                Gatherers.mapConcurrent(
-                                        AT_ONCE,
-                                        name -> all.find(name).map(it -> Domain.of(name, it, on))))
-                        .flatMap(Optional::stream)
-                        .toList(),
+                found.stream().flatMap(Optional::stream).toList(),
                 names.size() < pageSize()
                         ? Optional.empty()
                         : Optional.of(names.getLast().value()));

@@ -12,6 +12,7 @@ import io.culver.model.Quota;
 import io.culver.node.frame.access.Administrators;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Caller;
+import io.culver.storage.Parallel;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -125,15 +126,11 @@ final class AccountFilter implements AccountWalk.Filter {
     private static <T> Map<AccountId, T> readAll(
             List<DirectoryEntry> entries, Function<AccountId, T> read) {
         Map<AccountId, T> all = new HashMap<>();
+        Function<DirectoryEntry, Map<AccountId, T>> step = it -> tryReading(it.account(), read);
         Step.pause(
                 0,
                 () ->
-                        entries.stream()
-                                .map(DirectoryEntry::account)
-                                .gather(
-                                        Gatherers.mapConcurrent(
-                                                MailboxLimits.QUOTAS_AT_ONCE,
-                                                it -> tryReading(it, read)))
+                        Parallel.map(MailboxLimits.QUOTAS_AT_ONCE, entries, step)
                                 .forEach(all::putAll));
         return all;
     }

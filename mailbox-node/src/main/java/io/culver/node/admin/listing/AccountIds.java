@@ -15,13 +15,17 @@ import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.OperationType;
 import io.culver.node.frame.api.Table;
+import io.culver.storage.Parallel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -42,7 +46,7 @@ public final class AccountIds {
     private final Table<Recorded> marks;
     private final Access access;
     private final Executor threads;
-    private CompletableFuture<?> recording = CompletableFuture.completedFuture(true);
+    private Optional<Future<Boolean>> recording = Optional.empty();
 
     AccountIds(LoginsByAccountId names, Registry registry, Access access, Executor threads) {
         this.names = names;
@@ -92,25 +96,29 @@ public final class AccountIds {
 
     private void awaitRecording() {
         try {
-            var _ = recording().copy().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
-        } catch (CompletionException _) {
+            var _ = recording().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException _) {
             throw new MailException(
                     MailError.UNAVAILABLE,
                     "the ids of all accounts are being indexed, once: try again");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new MailException(MailError.UNAVAILABLE, "Interrupted");
         }
     }
 
-    private synchronized CompletableFuture<?> recording() {
-        if (recording.isDone()) {
-            recording =
-                    CompletableFuture.runAsync(
-                            () -> {
-                                names.recordAll(_ -> true);
-                                marks.delete(RECORDED);
-                                var _ = marks.add(RECORDED, new Recorded());
-                            },
-                            threads);
+    private synchronized Future<Boolean> recording() {
+        if (recording.map(Future::isDone).orElse(true)) {
+            var task = new FutureTask<>(this::recordAll);
+            Parallel.detach("continues for the next caller", threads, task);
+            recording = Optional.of(task);
         }
-        return recording;
+        return recording.orElseThrow();
+    }
+
+    private boolean recordAll() {
+        names.recordAll(_ -> true);
+        marks.delete(RECORDED);
+        return marks.add(RECORDED, new Recorded());
     }
 }

@@ -6,7 +6,6 @@ import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.owner.Parallel;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.Head;
@@ -16,11 +15,10 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Rights;
 import io.culver.model.RightsChange;
-import io.culver.storage.WritePermit;
+import io.culver.storage.Parallel;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Ends the rights that other accounts have given to a user or a group who is erased. */
@@ -62,11 +60,10 @@ public record GivenShares(
         }
         Predicate<AclEntry> ofGrantee =
                 ends.and(it -> SharingRecords.user(it.identifier()).equals(grantee));
-        WritePermit permit = WritePermit.current();
+
         for (SharingRecords.Owner owner : records.owners(List.of(grantee), Integer.MAX_VALUE)) {
             // The thread that removes an account could still commit after a demotion.
-            Supplier<Boolean> ending = () -> permit.get(() -> endAt(owner.account(), ofGrantee));
-            if (Parallel.begin(threads, ending).get()) {
+            if (Parallel.await(Parallel.begin(threads, () -> endAt(owner.account(), ofGrantee)))) {
                 records.delete(grantee, owner.account());
             }
         }

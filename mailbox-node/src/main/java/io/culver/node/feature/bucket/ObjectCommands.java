@@ -17,6 +17,7 @@ import io.culver.node.feature.bucket.move.Returner;
 import io.culver.node.feature.bucket.move.SharedVisits;
 import io.culver.node.feature.bucket.move.Tally;
 import io.culver.node.frame.walk.NodeJobs;
+import io.culver.storage.Parallel;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import java.time.Duration;
@@ -26,7 +27,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -185,8 +187,9 @@ public final class ObjectCommands {
      */
     private Tally run(Consumer<Tally> progress, Consumer<Tally> work) {
         var tally = new Tally(environment.meters());
-        var task = new FutureTask<>(() -> work.accept(tally), tally);
-        environment.threads().execute(task);
+        Future<Tally> task =
+                Parallel.begin(
+                        environment.threads(), Executors.callable(() -> work.accept(tally), tally));
         try {
             while (true) {
                 try {

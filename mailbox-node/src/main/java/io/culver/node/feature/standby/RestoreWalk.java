@@ -6,12 +6,12 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.work.Step;
 import io.culver.model.LoginName;
 import io.culver.node.feature.standby.link.SiteLimits;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.walk.WalkListener;
 import io.culver.node.frame.walk.WalkPosition;
 import io.culver.node.frame.walk.job.JobOrder;
 import io.culver.node.frame.walk.job.News;
+import io.culver.storage.Parallel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +83,10 @@ public final class RestoreWalk implements WalkListener {
                     0,
                     () ->
                             outcomes.addAll(
-                                    Together.map(some, this::undelete))); // the jobs need the slots
+                                    Parallel.map(
+                                            SiteLimits.AT_ONCE,
+                                            some,
+                                            this::undelete))); // the jobs need the slots
             for (Optional<String> failure : outcomes) {
                 undeleted += failure.isEmpty() ? 1 : 0;
                 report(failure);

@@ -13,6 +13,7 @@ import io.culver.node.feature.webhook.feed.EventLimits;
 import io.culver.node.feature.webhook.feed.EventSections;
 import io.culver.node.feature.webhook.feed.Receivers;
 import io.culver.node.frame.api.Journal;
+import io.culver.storage.Parallel;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -152,21 +153,19 @@ public final class DirectoryCalls {
 
     private void wake(EventReceiver.Name name) {
         if (!sending.merge(name, false, (_, _) -> true)) {
-            node.threads()
-                    .execute(() -> {
-                        try {
-                            do {
-                                sendAll(name);
-                            } while (sending.computeIfPresent(
-                                            name, (_, hasMore) -> hasMore ? false : null)
-                                    != null);
-                        } catch (RuntimeException failure) {
-                            sending.remove(name);
-                            log.atDebug()
-                                    .setCause(failure)
-                                    .log("Journal not sent; the next round retries");
-                        }
-                    });
+            Parallel.detach("sends later events, too", node.threads(), () -> sendWhileWoken(name));
+        }
+    }
+
+    private void sendWhileWoken(EventReceiver.Name name) {
+        try {
+            do {
+                sendAll(name);
+            } while (sending.computeIfPresent(name, (_, hasMore) -> hasMore ? false : null)
+                    != null);
+        } catch (RuntimeException failure) {
+            sending.remove(name);
+            log.atDebug().setCause(failure).log("Journal not sent; the next round retries");
         }
     }
 

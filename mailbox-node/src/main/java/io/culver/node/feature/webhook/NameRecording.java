@@ -9,9 +9,9 @@ import io.culver.node.frame.api.Continuation;
 import io.culver.node.frame.walk.AllAccounts;
 import io.culver.node.frame.walk.WalkPosition;
 import io.culver.node.frame.walk.job.AccountJob;
+import io.culver.storage.Parallel;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Gatherers;
 
 /**
  * Records the names of the accounts whose events a new receiver gets. A task resumes near the
@@ -69,15 +69,10 @@ public final class NameRecording {
         Optional<LoginName> after = from;
         do {
             AccountDirectory.Page page = index.page(domain, after, BETWEEN_POINTS);
-            page.entries().stream()
-                    .gather(
-                            Gatherers.mapConcurrent(
-                                    AT_ONCE,
-                                    it -> {
-                                        names.record(it.entry().account(), it.entry().login());
-                                        return it;
-                                    }))
-                    .forEach(_ -> {});
+            Parallel.forEach(
+                    AT_ONCE,
+                    page.entries(),
+                    it -> names.record(it.entry().account(), it.entry().login()));
             after = page.next();
             after.map(WalkPosition::after).ifPresent(task::keep);
         } while (after.isPresent());

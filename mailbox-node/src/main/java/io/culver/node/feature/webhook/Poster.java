@@ -3,6 +3,7 @@ package io.culver.node.feature.webhook;
 import io.culver.model.MailException;
 import io.culver.node.feature.webhook.feed.EventCaller.Refusal;
 import io.culver.node.feature.webhook.feed.EventLimits;
+import io.culver.storage.Parallel;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -120,7 +121,7 @@ final class Poster implements AutoCloseable {
         request.setHeader(HttpHeaders.USER_AGENT, "Culver");
         request.setEntity(new ByteArrayEntity(body, ContentType.APPLICATION_JSON));
         Future<Optional<Refusal>> response =
-                threads.submit(() -> exchange(HttpHost.create(address), request));
+                Parallel.begin(threads, () -> exchange(HttpHost.create(address), request));
         try {
             return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {

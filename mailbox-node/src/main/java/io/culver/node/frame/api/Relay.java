@@ -2,12 +2,15 @@ package io.culver.node.frame.api;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.storage.Parallel;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,20 +41,21 @@ public final class Relay {
         var result =
                 new FutureTask<>(
                         () -> work.apply(it -> offer(reports, Optional.of(it), isAbandoned)));
-        Thread worker =
-                Thread.ofVirtual()
-                        .name("relay")
-                        .start(() -> {
-                            result.run();
-                            offer(reports, Optional.empty(), isAbandoned);
-                        });
+        ExecutorService worker =
+                Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("relay").factory());
+        Parallel.start(
+                worker,
+                () -> {
+                    result.run();
+                    offer(reports, Optional.empty(), isAbandoned);
+                });
         try {
             try {
                 forward(first, reports, progress);
             } finally {
                 isAbandoned.set(true);
-                worker.interrupt();
-                worker.join();
+                worker.shutdownNow();
+                var _ = worker.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
             }
             return result.get();
         } catch (ExecutionException e) {

@@ -5,6 +5,7 @@ import io.culver.model.MailException;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.JobOrder;
 import io.culver.node.frame.walk.job.News;
+import io.culver.storage.Parallel;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -56,7 +57,7 @@ final class Lanes implements AutoCloseable {
         var visit = new Visit(++added, order, onNews, onEnd);
         unreported.add(visit);
         Optional<String> node = jobs.otherNode(job, order.account());
-        lanes.computeIfAbsent(node, _ -> newLane()).execute(visit);
+        Parallel.start(lanes.computeIfAbsent(node, _ -> newLane()), visit);
         if (unreported.size() > WalkLimits.AHEAD) {
             unreported.remove().report();
         }

@@ -13,9 +13,9 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.standby.follower.SiteErasure;
 import io.culver.node.feature.standby.follower.StandbyPass;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.rescue.SiteRescue;
 import io.culver.node.feature.standby.store.HoldRows;
+import io.culver.storage.Parallel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,9 +109,9 @@ final class HoldSimulation {
     static List<Step> run(long seed, HoldMutant mutant, Path folder) throws IOException {
         var held = new HoldSimulation(seed, mutant, true, folder);
         try {
-            Together.inTurn(held::run);
+            Parallel.inTurn(held::run);
             var twin = new HoldSimulation(seed, HoldMutant.NONE, false, folder);
-            Together.inTurn(twin::run);
+            Parallel.inTurn(twin::run);
             assertIterableEquals(twin.answers, held.answers, "invariant 2");
             assertIterableEquals(twin.remains, held.remains, "invariant 3");
             return held.steps;

@@ -18,8 +18,8 @@ import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.node.feature.standby.link.LinkFailure;
 import io.culver.node.feature.standby.link.Survey;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.rescue.RescueLimits;
+import io.culver.storage.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -259,7 +259,7 @@ class RescuedMailTest extends Takeover {
                     return result;
                 };
         try {
-            Together.inTurn(next::rescue);
+            Parallel.inTurn(next::rescue);
         } catch (MailException _) {
             next.node.owners().evictAll();
         } finally {

@@ -13,11 +13,11 @@ import io.culver.node.feature.standby.link.LinkFailure;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.link.SiteRole;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.store.Completeness;
 import io.culver.node.feature.standby.store.Site;
 import io.culver.node.feature.standby.store.SiteRows;
 import io.culver.node.frame.api.TextForms;
+import io.culver.storage.Parallel;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,7 +111,7 @@ final class RoleSimulation {
     static void run(long seed, Mutant mutant, Map<String, Integer> seen) {
         var it = new RoleSimulation(seed, mutant, seen);
         try {
-            Together.inTurn(it::run);
+            Parallel.inTurn(it::run);
         } catch (AssertionError | RuntimeException failure) {
             throw new AssertionError(
                     "seed " + seed + ": " + failure + " after " + it.story, failure);

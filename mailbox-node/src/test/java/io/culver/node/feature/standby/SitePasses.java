@@ -5,7 +5,7 @@ import io.culver.node.feature.standby.follower.StandbyNode;
 import io.culver.node.feature.standby.follower.StandbyPass;
 import io.culver.node.feature.standby.link.LinkFailure;
 import io.culver.node.feature.standby.link.SiteRole;
-import io.culver.node.feature.standby.link.Together;
+import io.culver.storage.Parallel;
 
 /** The work of a standby's rounds, for tests of other packages. */
 public final class SitePasses {
@@ -18,7 +18,7 @@ public final class SitePasses {
             return;
         }
         try {
-            Together.inTurn(() -> catchUp(node));
+            Parallel.inTurn(() -> catchUp(node));
         } catch (LinkFailure _) { // the next pass tries again
         }
     }

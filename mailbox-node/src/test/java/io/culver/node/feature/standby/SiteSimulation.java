@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.Request;
-import io.culver.mailbox.owner.Parallel;
 import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
@@ -20,8 +19,8 @@ import io.culver.node.feature.standby.link.Invitation;
 import io.culver.node.feature.standby.link.LinkFailure;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.SiteRole;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.store.Site;
+import io.culver.storage.Parallel;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executors;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -109,7 +109,7 @@ final class SiteSimulation {
         var it = new SiteSimulation(seed, rule, seen);
         try (SimulatedSite _ = it.primary;
                 SimulatedSite _ = it.standby) {
-            Together.inTurn(it::run);
+            Parallel.inTurn(it::run);
         } catch (AssertionError | RuntimeException failure) {
             if (rule == WeakerRule.NONE) {
                 it.story.forEach(System.out::println);
@@ -220,14 +220,10 @@ final class SiteSimulation {
         if (isLink && isBusy && dice < 5) {
             count("change during a pass");
             // On a thread that does no standby's work, and meets no fault.
+            Runnable change = () -> users.act(primary, true, deletes);
             var _ =
-                    Parallel.begin(
-                                    Thread::startVirtualThread,
-                                    () -> {
-                                        users.act(primary, true, deletes);
-                                        return true;
-                                    })
-                            .get();
+                    Parallel.await(
+                            Parallel.begin(Parallel.NEW_THREADS, Executors.callable(change)));
         }
     }
 

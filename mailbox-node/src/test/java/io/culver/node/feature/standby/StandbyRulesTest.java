@@ -36,10 +36,10 @@ import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.link.SiteRole;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.link.Unsent;
 import io.culver.node.feature.standby.store.Completeness;
 import io.culver.node.feature.standby.store.LeftOut;
+import io.culver.storage.Parallel;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.ManualClock;
 import io.culver.testkit.proof.Proof;
@@ -441,7 +441,7 @@ class StandbyRulesTest {
                     return call.get();
                 };
         primary.onStore = standby.onStore;
-        Together.inTurn(standby::pass);
+        Parallel.inTurn(standby::pass);
         return List.copyOf(calls);
     }
 

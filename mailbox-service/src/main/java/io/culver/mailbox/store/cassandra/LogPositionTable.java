@@ -12,6 +12,7 @@ import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
+import io.culver.storage.Parallel;
 import io.culver.storage.cassandra.CasOutcome;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
@@ -191,9 +192,7 @@ final class LogPositionTable implements LogPositions {
         Map<AccountId, Stored> found = new LinkedHashMap<>();
         receiver.slices().stream()
                 .filter(slices)
-                .gather(
-                        Gatherers.mapConcurrent(
-                                ReceiverLimits.SLICES_AT_ONCE, it -> read(receiver, it)))
+                .gather(Parallel.mapping(ReceiverLimits.SLICES_AT_ONCE, it -> read(receiver, it)))
                 .flatMap(List::stream)
                 .limit(limit)
                 .forEach(it -> found.put(it.getKey(), it.getValue()));

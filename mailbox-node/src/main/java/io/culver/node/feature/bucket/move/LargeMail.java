@@ -6,13 +6,13 @@ import io.culver.model.DataSize;
 import io.culver.model.MailException;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
 import io.culver.node.feature.bucket.domain.Schedule;
+import io.culver.storage.Parallel;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Gatherers;
 
 /**
  * Brings forward the next visit of accounts that have got large mail. A delivery only notes the
@@ -43,10 +43,11 @@ public final class LargeMail {
      */
     public void store() {
         List<MailException> failures =
-                Map.copyOf(noted).entrySet().stream()
-                        .gather(
-                                Gatherers.mapConcurrent(
-                                        AT_ONCE, it -> tryStoring(it.getKey(), it.getValue())))
+                Parallel.map(
+                                AT_ONCE,
+                                Map.copyOf(noted).entrySet(),
+                                it -> tryStoring(it.getKey(), it.getValue()))
+                        .stream()
                         .flatMap(Optional::stream)
                         .toList();
         if (!failures.isEmpty()) {

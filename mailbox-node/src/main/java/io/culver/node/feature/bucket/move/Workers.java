@@ -4,6 +4,7 @@ import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.storage.Parallel;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -41,18 +42,20 @@ final class Workers implements AutoCloseable {
             throw new CancellationException("Interrupted");
         }
         Runnable step = Step.next(() -> visit.accept(account));
-        threads.execute(() -> {
-            try {
-                step.run();
-            } catch (RuntimeException e) {
-                if (!(e instanceof MailException refusal
-                        && refusal.error() == MailError.NO_SUCH_ACCOUNT)) {
-                    failures.accept(account, e);
-                }
-            } finally {
-                free.release();
-            }
-        });
+        Parallel.start(
+                threads,
+                () -> {
+                    try {
+                        step.run();
+                    } catch (RuntimeException e) {
+                        if (!(e instanceof MailException refusal
+                                && refusal.error() == MailError.NO_SUCH_ACCOUNT)) {
+                            failures.accept(account, e);
+                        }
+                    } finally {
+                        free.release();
+                    }
+                });
     }
 
     /** Interrupts the visits if this thread is interrupted. */

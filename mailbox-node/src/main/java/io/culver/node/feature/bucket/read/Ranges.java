@@ -5,6 +5,7 @@ import io.culver.mailbox.work.Step;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.feature.bucket.domain.Extent;
+import io.culver.storage.Parallel;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ final class Ranges {
     Map<Extent, Range> cover(Collection<Extent> wanted, int bucket) {
         List<Range> begun = new ArrayList<>();
         Map<Extent, Range> covering = cover(wanted, bucket, begun);
-        begun.forEach(it -> threads.execute(it.read));
+        begun.forEach(it -> Parallel.start(threads, it.read));
         return covering;
     }
 

@@ -7,6 +7,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailException;
 import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.node.feature.bucket.domain.Label;
+import io.culver.storage.Parallel;
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -80,7 +81,7 @@ final class ReadAhead {
                         .sum();
         Download download = nearest(account, emails);
         download.advance(emails, Math.min(GROWTH * octets, octetsMax), octetsMax)
-                .ifPresent(it -> threads.execute(() -> read(account, it, download)));
+                .ifPresent(it -> Parallel.start(threads, () -> read(account, it, download)));
     }
 
     private synchronized Download nearest(AccountId account, LongSummaryStatistics emails) {

@@ -1,5 +1,6 @@
 package io.culver.node.feature.jmap.push;
 
+import io.culver.storage.Parallel;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -51,7 +53,8 @@ final class PushThreads<K, V> {
             subscriptions.calls().count("dropped");
         } else {
             try {
-                subscriptions.environment().node().threads().calls().execute(() -> run(key));
+                Executor threads = subscriptions.environment().node().threads().calls();
+                Parallel.detach("serves later changes, too", threads, () -> run(key));
                 waiting.put(key, new HashSet<>(work));
             } catch (RejectedExecutionException _) {
                 subscriptions.calls().count("dropped"); // the node is stopping

@@ -2,9 +2,11 @@ package io.culver.node.feature.jmap.push;
 
 import io.culver.model.AccountId;
 import io.culver.node.feature.webhook.feed.EventCaller;
+import io.culver.storage.Parallel;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 
 /** Sends each new subscription its code. Thread-safe. RFC 8620 §7.2.2 */
 final class PushVerifications {
@@ -27,7 +29,8 @@ final class PushVerifications {
     void begin(AccountId account, StoredPush push) {
         var which = new Unverified(account, push.id());
         Runnable first = () -> post(push).ifPresent(it -> refused.add(which, Set.of(it)));
-        var _ = subscriptions.environment().node().threads().calls().submit(first);
+        Executor threads = subscriptions.environment().node().threads().calls();
+        Parallel.detach("follows the response", threads, first);
     }
 
     private Optional<EventCaller.Refusal> post(StoredPush push) {

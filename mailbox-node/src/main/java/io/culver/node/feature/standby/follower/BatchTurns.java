@@ -12,11 +12,11 @@ import io.culver.model.ModSeq;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.store.Completeness;
 import io.culver.node.feature.standby.store.HoldRows;
 import io.culver.node.feature.standby.store.LeftOut;
 import io.culver.node.feature.transfer.move.AccountPart;
+import io.culver.storage.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,7 +85,8 @@ final class BatchTurns {
     }
 
     private <T, R> List<R> each(List<T> values, Function<T, R> step) {
-        return Together.map(
+        return Parallel.map(
+                SiteLimits.AT_ONCE,
                 values,
                 value -> {
                     node.pause(Duration.ZERO);
@@ -130,7 +131,7 @@ final class BatchTurns {
 
     private Assignment.Outcome takeAccount(
             AccountTurn turn, Optional<Primary.Fetched> fetched, Instant late) {
-        if (!batch.holdsOthersUp() || Together.isInTurn()) {
+        if (!batch.holdsOthersUp() || Parallel.isInTurn()) {
             return turn.take(fetched);
         }
         // Otherwise a store that needs longer than a turn for anything would leave it out for good.
@@ -208,7 +209,12 @@ final class BatchTurns {
     private void compareIfOvertaken(List<Assignment.Item> items) {
         List<Completeness.Part> now = node.rows().completeness().parts();
         if (items.stream().anyMatch(it -> !now.get(it.key().part()).time().equals(it.complete()))) {
-            var _ = primary.compare(Together.map(items, it -> node.records().summary(it.key())));
+            var _ =
+                    primary.compare(
+                            Parallel.map(
+                                    SiteLimits.AT_ONCE,
+                                    items,
+                                    it -> node.records().summary(it.key())));
         }
     }
 }

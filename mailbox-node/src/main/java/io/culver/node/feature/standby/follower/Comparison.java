@@ -7,9 +7,9 @@ import io.culver.model.AccountId;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.link.Unsent;
 import io.culver.node.feature.standby.store.Completeness;
+import io.culver.storage.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -82,7 +82,8 @@ public record Comparison(StandbyNode node) {
 
     private void compare(Primary primary, List<RecordKey> keys, boolean expectsNone) {
         node.pause(Duration.ZERO);
-        for (Primary.Summary it : primary.compare(Together.map(keys, node.records()::summary))) {
+        for (Primary.Summary it :
+                primary.compare(Parallel.map(SiteLimits.AT_ONCE, keys, node.records()::summary))) {
             if (expectsNone
                     && node.records().summary(it.key()).equals(it)
                     && node.rows().leftOut(it.key()).isEmpty()) {
@@ -119,7 +120,8 @@ public record Comparison(StandbyNode node) {
 
     private void move(Set<AccountId> accounts) {
         Primary primary = node.primary();
-        Together.forEach(
+        Parallel.forEach(
+                SiteLimits.AT_ONCE,
                 List.copyOf(accounts),
                 account -> {
                     node.pause(Duration.ZERO);

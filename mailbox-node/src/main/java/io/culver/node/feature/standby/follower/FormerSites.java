@@ -6,11 +6,12 @@ import io.culver.node.feature.standby.link.FormerPrimary;
 import io.culver.node.feature.standby.link.Invitation;
 import io.culver.node.feature.standby.link.LinkFailure;
 import io.culver.node.feature.standby.link.Primary;
+import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.link.SiteNetwork;
 import io.culver.node.feature.standby.link.SiteRole;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.store.FormerPrimaries;
 import io.culver.node.feature.standby.store.Site;
+import io.culver.storage.Parallel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -235,7 +236,7 @@ public record FormerSites(StandbyNode node) {
         if (hasSwitched && site.standby().flatMap(Site.Standby::token).isEmpty()) {
             calls.add(() -> call(node::primary, Primary.Action.STATE, ""));
         }
-        Together.forEach(calls, Runnable::run);
+        Parallel.forEach(SiteLimits.AT_ONCE, calls, Runnable::run);
     }
 
     private static void call(Supplier<Primary> old, Primary.Action action, String argument) {

@@ -1,6 +1,5 @@
 package io.culver.node.feature.standby.follower;
 
-import io.culver.mailbox.owner.Parallel;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.standby.link.LinkFailure;
@@ -10,10 +9,12 @@ import io.culver.node.frame.walk.NodeJobs;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.JobOrder;
 import io.culver.node.frame.walk.job.News;
+import io.culver.storage.Parallel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /** Sends each batch to its node as a job. If that node fails, this one fetches. */
@@ -64,10 +65,9 @@ public final class NodeFetchers implements Fetchers {
     private void serve(JobOrder order, Consumer<News> out) {
         Assignment batch = RecordJson.readResult(Assignment.class, order.argument());
         try {
-            Assignment.Result result =
-                    Parallel.begin(Thread::startVirtualThread, new BatchTurns(node, batch)::take)
-                            .get();
-            out.accept(News.noted(RecordJson.write(result)));
+            Future<Assignment.Result> result =
+                    Parallel.begin(Parallel.NEW_THREADS, new BatchTurns(node, batch)::take);
+            out.accept(News.noted(RecordJson.write(Parallel.await(result))));
         } catch (LinkFailure | CancellationException failure) {
             throw new MailException(MailError.UNAVAILABLE, String.valueOf(failure.getMessage()));
         }

@@ -1,9 +1,9 @@
 package io.culver.node.feature.standby.follower;
 
-import io.culver.mailbox.owner.Parallel;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
+import io.culver.storage.Parallel;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -77,9 +78,9 @@ final class RunningTurns {
     Assignment.Outcome takeBriefly(AccountTurn turn, Optional<Primary.Fetched> fetched) {
         Instant deadline = clock.instant().plus(SiteLimits.TURN);
         var ended = new CountDownLatch(1);
-        Supplier<Assignment.Outcome> outcome =
+        Future<Assignment.Outcome> outcome =
                 Parallel.begin(
-                        Thread::startVirtualThread,
+                        Parallel.NEW_THREADS,
                         () -> {
                             try {
                                 return turn.take(fetched);
@@ -92,17 +93,17 @@ final class RunningTurns {
                             }
                         });
         if (endsBefore(deadline, ended)) {
-            return outcome.get();
+            return Parallel.await(outcome);
         }
         // The node or its store is slow, and leaving the account out would only add work.
         if (turn.isSmall() && fetched.filter(BatchTurns::needsNoOtherCall).isPresent()) {
-            return outcome.get();
+            return Parallel.await(outcome);
         }
         if (tryToDetach(turn)) {
             return Assignment.Outcome.unconfirmed(turn.key(), Assignment.Ending.LEFT_OUT);
         }
         turn.stopSoon();
-        return outcome.get();
+        return Parallel.await(outcome);
     }
 
     private boolean endsBefore(Instant deadline, CountDownLatch ended) {

@@ -6,8 +6,8 @@ import io.culver.node.feature.standby.link.LinkFailure;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.link.SiteRole;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.store.Completeness;
+import io.culver.storage.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -85,7 +85,8 @@ public final class StandbyPass {
                                 .toList(),
                         parts.stream().flatMap(it -> node.rows().leftOutOf(it).stream()).toList(),
                         node.core().node().random());
-        Together.map(work.batches(fetchers, timeOf(changes)), fetchers::take).forEach(work::add);
+        Parallel.map(SiteLimits.AT_ONCE, work.batches(fetchers, timeOf(changes)), fetchers::take)
+                .forEach(work::add);
         LeftOutRows.requireStandby(node.here());
         Completeness after =
                 node.rows().advance(it -> isAlone(it) ? advanced(it, changes, work) : it);
@@ -94,7 +95,10 @@ public final class StandbyPass {
         } else { // another node has had these parts, too, and this one may have written last
             work.keys().stream()
                     .gather(Gatherers.windowFixed(SiteLimits.PER_CALL))
-                    .forEach(some -> primary.compare(Together.map(some, node.records()::summary)));
+                    .forEach(some ->
+                            primary.compare(
+                                    Parallel.map(
+                                            SiteLimits.AT_ONCE, some, node.records()::summary)));
         }
         if (work.overflows()) {
             throw new LinkFailure(LeftOutRows.TOO_MANY);

@@ -12,10 +12,10 @@ import io.culver.node.feature.standby.link.Invitation;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.link.SiteNetwork;
 import io.culver.node.feature.standby.link.SiteRole;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.store.Site;
 import io.culver.node.feature.standby.store.SiteRows;
 import io.culver.node.feature.standby.store.SiteStore;
+import io.culver.storage.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -145,7 +145,8 @@ public record PrimaryCommands(
         try (AccountOwners owners =
                 Renewals.owners(
                         here.plain(), node.threads().calls(), node.clock(), node.random())) {
-            Together.forEach(
+            Parallel.forEach(
+                    SiteLimits.AT_ONCE,
                     here.changes().list(_ -> true, Integer.MAX_VALUE),
                     account -> fence(account, owners));
         }

@@ -9,8 +9,8 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.SiteLimits;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.transfer.move.AccountPart;
+import io.culver.storage.Parallel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class ServedBatch {
             throw new MailException(MailError.INVALID, "The request has too many accounts");
         }
         var batch = new ServedBatch(primary, wanted.size());
-        Together.forEach(wanted, batch::add);
+        Parallel.forEach(SiteLimits.AT_ONCE, wanted, batch::add);
         return batch.found;
     }
 

@@ -20,9 +20,9 @@ import io.culver.node.feature.standby.link.Invitation;
 import io.culver.node.feature.standby.link.LinkFailure;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.RecordKey;
+import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.link.SiteRole;
 import io.culver.node.feature.standby.link.Survey;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.link.Unsent;
 import io.culver.node.feature.standby.store.ChangeList;
 import io.culver.node.feature.standby.store.KnownSite;
@@ -32,6 +32,7 @@ import io.culver.node.feature.standby.store.SiteRows;
 import io.culver.node.feature.standby.store.SiteStore;
 import io.culver.node.feature.transfer.move.AccountPart;
 import io.culver.node.frame.record.AccountRecord;
+import io.culver.storage.Parallel;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -338,7 +339,10 @@ public record ServedPrimary(
     @Override
     public List<Primary.Summary> compare(List<Primary.Summary> others) {
         var _ = checked();
-        return Together.map(others, it -> Optional.of(it).filter(this::differs).filter(this::list))
+        return Parallel.map(
+                        SiteLimits.AT_ONCE,
+                        others,
+                        it -> Optional.of(it).filter(this::differs).filter(this::list))
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();
@@ -368,7 +372,10 @@ public record ServedPrimary(
         var groups = new Groups(here().plainAccounts());
 
         return new Survey(
-                Together.map(keys, key -> Survey.Found.at(this, key, groups::recorded)),
+                Parallel.map(
+                        SiteLimits.AT_ONCE,
+                        keys,
+                        key -> Survey.Found.at(this, key, groups::recorded)),
                 here().rows().standbyReport().time());
     }
 

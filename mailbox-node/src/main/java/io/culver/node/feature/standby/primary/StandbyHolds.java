@@ -8,10 +8,10 @@ import io.culver.model.MailException;
 import io.culver.node.feature.hold.store.HoldSites;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.store.HoldRows;
 import io.culver.node.feature.standby.store.Site;
 import io.culver.node.feature.standby.store.SiteStore;
+import io.culver.storage.Parallel;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,7 @@ public record StandbyHolds(SiteStore here, Clock clock, Pause pause) implements 
             return Optional.empty();
         }
         // The standby has skipped an account that was deleted for good before it saw it.
-        Together.forEach(accounts, it -> here.changes().add(RecordKey.of(it)));
+        Parallel.forEach(SiteLimits.AT_ONCE, accounts, it -> here.changes().add(RecordKey.of(it)));
         Instant placed = clock.instant();
         for (Duration left = SiteLimits.HOLD_WAIT;
                 !isShipped(accounts, placed);

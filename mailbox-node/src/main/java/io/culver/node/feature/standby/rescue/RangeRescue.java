@@ -15,8 +15,8 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Origin;
 import io.culver.node.feature.standby.link.RecordKey;
+import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.link.Survey;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.store.LaterChanges;
 import io.culver.node.feature.standby.store.SettingRow;
 import io.culver.node.feature.standby.store.SiteRecords;
@@ -24,6 +24,7 @@ import io.culver.node.frame.api.RecordJson;
 import io.culver.node.frame.walk.SliceRange;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.culver.node.frame.walk.job.News;
+import io.culver.storage.Parallel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -127,8 +128,10 @@ public final class RangeRescue {
         }
         if (order.stage == Stage.MAIL) {
             visit(there.stream().filter(RecordKey::isAccount).toList(), _ -> true);
-            Together.forEach(
-                    there.stream().filter(it -> !it.isAccount()).toList(), this::recordShare);
+            Parallel.forEach(
+                    SiteLimits.AT_ONCE,
+                    there.stream().filter(it -> !it.isAccount()).toList(),
+                    this::recordShare);
         } else {
             Set<RecordKey> own = new LinkedHashSet<>();
             rescue.node()
@@ -156,7 +159,8 @@ public final class RangeRescue {
         Function<Survey.Found, Findings> step = it -> CallOrigin.during(origin, () -> handle(it));
         rescue.survey(keys)
                 .forEach(some -> {
-                    Together.map(some.stream().filter(isWanted).toList(), step).forEach(this::add);
+                    Parallel.map(SiteLimits.AT_ONCE, some.stream().filter(isWanted).toList(), step)
+                            .forEach(this::add);
                     out.accept(News.NONE);
                 });
     }

@@ -12,8 +12,8 @@ import io.culver.model.ModSeq;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.frame.api.Table;
+import io.culver.storage.Parallel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,8 +115,10 @@ public final class ChangeList {
                 rows.listRows(
                         STANDBY, it -> parts.contains(RecordKey.partOf(it)), SiteLimits.CHANGES);
         List<Optional<Primary.Pending>> all =
-                Together.map(
-                        List.copyOf(found.entrySet()), it -> pending(it.getKey(), it.getValue()));
+                Parallel.map(
+                        SiteLimits.AT_ONCE,
+                        List.copyOf(found.entrySet()),
+                        it -> pending(it.getKey(), it.getValue()));
         return new Listing(
                 all.stream().flatMap(Optional::stream).toList(), found.size() < SiteLimits.CHANGES);
     }
@@ -148,9 +150,11 @@ public final class ChangeList {
                 slices.computeIfAbsent(STANDBY.sliceOf(id), _ -> new LinkedHashMap<>()).put(id, it);
             }
         }
-        Together.forEach(List.copyOf(slices.values()), this::confirmAccounts);
-        Together.forEach(
-                stored.stream().filter(it -> !it.key().isAccount()).toList(), this::confirmRecord);
+        Parallel.forEach(SiteLimits.AT_ONCE, List.copyOf(slices.values()), this::confirmAccounts);
+        Parallel.forEach(
+                SiteLimits.AT_ONCE,
+                stored.stream().filter(it -> !it.key().isAccount()).toList(),
+                this::confirmRecord);
     }
 
     private void confirmAccounts(Map<AccountId, Primary.Pending> slice) {

@@ -20,10 +20,10 @@ import io.culver.node.feature.standby.codec.SiteAccountCodec;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
-import io.culver.node.feature.standby.link.Together;
 import io.culver.node.feature.standby.link.Unsent;
 import io.culver.node.frame.record.AccountRecord;
 import io.culver.node.frame.record.AccountRecords;
+import io.culver.storage.Parallel;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -183,7 +183,7 @@ public record SiteRecords(
         List<Supplier<RecordKey>> batch = new ArrayList<>();
         Runnable flush =
                 () -> {
-                    out.accept(Together.map(batch, Supplier::get));
+                    out.accept(Parallel.map(SiteLimits.AT_ONCE, batch, Supplier::get));
                     batch.clear();
                 };
         Consumer<Supplier<RecordKey>> each =

@@ -5,6 +5,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.PastNames;
+import io.culver.storage.Parallel;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -44,7 +45,7 @@ final class AccountNaming {
             missing.add(account);
         }
         if (isRepairing.compareAndSet(false, true)) {
-            node.threads().execute(this::repair);
+            Parallel.detach("the call fails, and is repeated", node.threads(), this::repair);
         }
         throw new MailException(
                 MailError.UNAVAILABLE, "The name of an account is not recorded yet");

@@ -2,13 +2,13 @@ package io.culver.node.feature.webhook.feed;
 
 import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.mailbox.owner.Bookmark;
-import io.culver.mailbox.owner.Parallel;
 import io.culver.mailbox.store.LogPosition;
 import io.culver.mailbox.store.LogPositions.Stored;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.webhook.domain.AccountShare;
+import io.culver.storage.Parallel;
 import io.grpc.Context;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -149,7 +149,7 @@ final class EventStream {
         }
         free.acquireUninterruptibly();
         served.put(key.account(), new LinkedHashSet<>());
-        Thread.startVirtualThread(Context.current().wrap(() -> takeTurn(key, near)));
+        Parallel.start(Parallel.NEW_THREADS, Context.current().wrap(() -> takeTurn(key, near)));
     }
 
     private void takeTurn(Key key, Optional<Bookmark> near) {
@@ -237,7 +237,7 @@ final class EventStream {
                             .gather(Gatherers.windowFixed(EventLimits.ACCOUNTS_AT_ONCE))
                             .toList()) {
                 stayAlive();
-                var _ = Parallel.map(Thread::startVirtualThread, some, this::dropIfConfirmed);
+                var _ = Parallel.map(Parallel.NEW_THREADS, some, this::dropIfConfirmed);
             }
             if (sent.size() <= EventLimits.UNCONFIRMED_ACCOUNTS / 2) {
                 return;

@@ -4,7 +4,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.mailbox.owner.Bookmark;
-import io.culver.mailbox.owner.Parallel;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.receiver.StoredPositions;
 import io.culver.mailbox.store.LogPosition;
@@ -20,6 +19,7 @@ import io.culver.node.feature.webhook.domain.AccountShare;
 import io.culver.node.feature.webhook.domain.EventKind;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.proto.log.LogText;
+import io.culver.storage.Parallel;
 import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -33,7 +33,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -314,12 +313,12 @@ public final class Receivers {
         Collection<List<Receipt>> byAccount =
                 receipts.stream().collect(Collectors.groupingBy(Receipt::account)).values();
         OptionalInt ahead =
-                byAccount.stream()
-                        .gather(Gatherers.windowFixed(EventLimits.ACCOUNTS_AT_ONCE))
-                        .flatMap(some ->
-                                Parallel.map(
-                                        node.threads(), some, it -> confirmUntilAhead(fetched, it))
-                                        .stream())
+                Parallel.map(
+                                node.threads(),
+                                EventLimits.ACCOUNTS_AT_ONCE,
+                                byAccount,
+                                it -> confirmUntilAhead(fetched, it))
+                        .stream()
                         .flatMap(Optional::stream)
                         .mapToInt(receipts::indexOf)
                         .min();

@@ -9,13 +9,14 @@ import io.culver.model.Octets;
 import io.culver.node.feature.webhook.codec.ReceiverCodec;
 import io.culver.node.feature.webhook.domain.AccountPositions;
 import io.culver.node.feature.webhook.domain.EventReceiver;
+import io.culver.storage.Parallel;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Gatherers;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,11 +92,9 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
     }
 
     private List<EventReceiver> sorted(Stream<EventReceiver> some, Stream<DomainName> domains) {
+        Function<DomainName, List<EventReceiver>> read = it -> sharing(Optional.of(it));
         Stream<EventReceiver> more =
-                domains.gather(
-                                Gatherers.mapConcurrent(
-                                        READS_AT_ONCE, it -> sharing(Optional.of(it))))
-                        .flatMap(List::stream);
+                Parallel.map(READS_AT_ONCE, domains.toList(), read).stream().flatMap(List::stream);
         return Stream.concat(some, more)
                 .sorted(Comparator.comparing(it -> it.name().toString()))
                 .toList();

@@ -1,7 +1,6 @@
 package io.culver.node.feature.webhook.position;
 
 import io.culver.accounts.store.DirectorySlice;
-import io.culver.mailbox.owner.Parallel;
 import io.culver.mailbox.receiver.Positions;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.store.LogPosition;
@@ -15,6 +14,7 @@ import io.culver.node.feature.webhook.domain.AccountPositions;
 import io.culver.node.feature.webhook.domain.AccountPositions.FeedKey;
 import io.culver.node.feature.webhook.domain.AccountPositions.Reached;
 import io.culver.node.feature.webhook.domain.AccountPositions.Waiting;
+import io.culver.storage.Parallel;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,16 +160,13 @@ public final class SharedPositions {
 
     /** After a failure, the remaining rows wait for the next tick. */
     private void tick(boolean closesAll) {
-        List.copyOf(open.entrySet()).stream()
-                .gather(Gatherers.windowFixed(PositionLimits.STORED_AT_ONCE))
-                .forEach(some ->
-                        Parallel.map(
-                                Thread::startVirtualThread,
-                                some,
-                                it -> tick(it.getKey(), it.getValue(), closesAll)));
+        Parallel.forEach(
+                PositionLimits.STORED_AT_ONCE,
+                List.copyOf(open.entrySet()),
+                it -> tick(it.getKey(), it.getValue(), closesAll));
     }
 
-    private boolean tick(AccountId account, InUse it, boolean closes) {
+    private void tick(AccountId account, InUse it, boolean closes) {
         synchronized (it.row) {
             if (closes || !it.isUsed) {
                 it.row.storeAll();
@@ -179,7 +176,6 @@ public final class SharedPositions {
                 it.row.storeProgress();
             }
             it.isUsed = false;
-            return it.isClosed;
         }
     }
 
