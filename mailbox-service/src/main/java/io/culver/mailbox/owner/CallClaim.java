@@ -1,11 +1,11 @@
 package io.culver.mailbox.owner;
 
-import io.culver.mailbox.domain.Request;
+import io.culver.storage.WritePermit;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import java.util.function.BooleanSupplier;
+import java.util.List;
 
 /**
  * The claim of the task for which the current thread works. Once it is lost, the task's requests
@@ -14,51 +14,52 @@ import java.util.function.BooleanSupplier;
  */
 public final class CallClaim {
 
-    private static final Context.Key<BooleanSupplier> KEY =
-            Context.keyWithDefault("claim", () -> false);
+    private static final Context.Key<WritePermit> KEY =
+            Context.keyWithDefault("claim", WritePermit.NONE);
 
     /** Within one process, gRPC passes the stream of a header on without reading it. */
-    private static final Metadata.Key<BooleanSupplier> HEADER =
+    private static final Metadata.Key<WritePermit> HEADER =
             Metadata.Key.of(
                     "culver-claim-bin",
                     new Metadata.BinaryStreamMarshaller<>() {
                         @Override
-                        public InputStream toStream(BooleanSupplier isLost) {
-                            return new Carrier(isLost);
+                        public InputStream toStream(WritePermit claim) {
+                            return new Carrier(claim);
                         }
 
                         @Override
-                        public BooleanSupplier parseStream(InputStream stream) {
-                            return stream instanceof Carrier it ? it.isLost : () -> false;
+                        public WritePermit parseStream(InputStream stream) {
+                            return stream instanceof Carrier it ? it.claim : WritePermit.NONE;
                         }
                     });
 
     private static final class Carrier extends ByteArrayInputStream {
-        private final BooleanSupplier isLost;
+        private final WritePermit claim;
 
-        Carrier(BooleanSupplier isLost) {
+        Carrier(WritePermit claim) {
             super(new byte[0]);
-            this.isLost = isLost;
+            this.claim = claim;
         }
     }
 
     private CallClaim() {}
 
     /** Has an effect only on calls within this process. */
-    public static void put(BooleanSupplier isLost, Metadata headers) {
-        headers.put(HEADER, isLost);
+    public static void put(WritePermit claim, Metadata headers) {
+        headers.put(HEADER, claim);
     }
 
     /** The context with the claim of a call, if it has one. */
     public static Context addTo(Context context, Metadata headers) {
-        BooleanSupplier isLost = headers.get(HEADER);
-        return isLost == null ? context : context.withValue(KEY, isLost);
+        WritePermit claim = headers.get(HEADER);
+        return claim == null ? context : context.withValue(KEY, claim);
     }
 
-    /**
-     * Tells whether the request has lost its claim. Reserved ids serve all sessions, and need none.
-     */
-    static BooleanSupplier lossOf(Request request) {
-        return request instanceof Request.ReserveEmailIds ? () -> false : KEY.get();
+    /** The permit of this thread, and the claim of its call: a scoped value does not cross gRPC. */
+    static WritePermit permit() {
+        WritePermit claim = KEY.get();
+        return claim.equals(WritePermit.NONE)
+                ? WritePermit.current()
+                : WritePermit.allOf(List.of(WritePermit.current(), claim));
     }
 }

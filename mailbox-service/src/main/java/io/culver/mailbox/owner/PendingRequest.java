@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A request and its result, for which the caller waits. */
@@ -30,7 +29,7 @@ final class PendingRequest {
     private final Origin origin;
     private final Optional<CallOrigin.ConsoleUser> consoleUser = CallOrigin.consoleUser();
     private final Optional<LoginName> login = CallOrigin.login();
-    private final BooleanSupplier hasLostClaim;
+
     private final WritePermit permit;
     private final Context trace = Context.current();
     private final LogFacts facts = LogFacts.current();
@@ -47,11 +46,8 @@ final class PendingRequest {
         this.request = request;
         // Reserved ids serve all sessions, and the one that needs them may change nothing.
         origin = request instanceof Request.ReserveEmailIds ? Origin.UNKNOWN : CallOrigin.current();
-        hasLostClaim = CallClaim.lossOf(request);
-        permit =
-                request instanceof Request.ReserveEmailIds
-                        ? WritePermit.NONE
-                        : WritePermit.current();
+
+        permit = request instanceof Request.ReserveEmailIds ? WritePermit.NONE : CallClaim.permit();
     }
 
     /** See {@link CallClaim} and {@link WritePermit}. */
@@ -59,9 +55,6 @@ final class PendingRequest {
         wasPermitted = false;
         permit.require();
         wasPermitted = true;
-        if (hasLostClaim.getAsBoolean()) {
-            throw new MailException(MailError.UNAVAILABLE, "Another node continues the task");
-        }
     }
 
     /** For a commit. If one of its requests has just been given up, all fail, and are retried. */

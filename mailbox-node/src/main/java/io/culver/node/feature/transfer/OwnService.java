@@ -1,6 +1,7 @@
 package io.culver.node.feature.transfer;
 
 import io.culver.mailbox.owner.CallClaim;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Continuation;
@@ -31,6 +32,12 @@ record OwnService(Continuation task, WritePermit permit) implements ClientInterc
                         OriginHeader.of(on.origin())));
     }
 
+    private void requireClaim() {
+        if (isGivenUp()) {
+            throw new MailException(MailError.UNAVAILABLE, "Another node continues the task");
+        }
+    }
+
     private boolean isGivenUp() {
         try {
             permit.require();
@@ -48,7 +55,8 @@ record OwnService(Continuation task, WritePermit permit) implements ClientInterc
             @Override
             public void start(ClientCall.Listener<R> listener, Metadata headers) {
                 if (OriginHeader.belongsTo(method)) {
-                    CallClaim.put(OwnService.this::isGivenUp, headers);
+                    CallClaim.put(
+                            new WritePermit(OwnService.this::requireClaim, () -> {}), headers);
                 }
                 super.start(listener, headers);
             }
