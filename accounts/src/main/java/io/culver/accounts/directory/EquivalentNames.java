@@ -1,18 +1,12 @@
 package io.culver.accounts.directory;
 
 import io.culver.accounts.store.AccountDirectory;
-import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
-import io.culver.accounts.store.DirectorySlice;
-import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -20,12 +14,12 @@ import java.util.function.Function;
  * as {@code alice} and {@code alice@example.org}. If two accounts had such names before, each keeps
  * its own.
  */
-public final class EquivalentNames implements AccountDirectory {
-    private final AccountDirectory all;
+public final class EquivalentNames extends ForwardingDirectory {
+
     private final NameForms forms;
 
     public EquivalentNames(AccountDirectory all, NameForms forms) {
-        this.all = all;
+        super(all);
         this.forms = forms;
     }
 
@@ -67,50 +61,5 @@ public final class EquivalentNames implements AccountDirectory {
     @Override
     public boolean delete(LoginName name, Instant time) {
         return find(name).filter(entry -> all.delete(entry.login(), time)).isPresent();
-    }
-
-    @Override
-    public Page page(Optional<LoginName> after, int limit) {
-        return all.page(after, limit);
-    }
-
-    @Override
-    public void forEach(Consumer<DirectoryEntry> visitor) {
-        all.forEach(visitor);
-    }
-
-    @Override
-    public void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
-        all.forEach(slice, visitor);
-    }
-
-    @Override
-    public void forEachDeletion(Consumer<Deletion> visitor) {
-        all.forEachDeletion(visitor);
-    }
-
-    @Override
-    public void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor) {
-        all.forEachDeletion(slice, visitor);
-    }
-
-    @Override
-    public void forgetDeletion(AccountId account) {
-        all.forgetDeletion(account);
-    }
-
-    @Override
-    public Optional<Deletion> findDeletion(AccountId account) {
-        return all.findDeletion(account);
-    }
-
-    @Override
-    public List<Deletion> findDeletions(Collection<LoginName> wanted) {
-        return all.findDeletions(wanted);
-    }
-
-    @Override
-    public void putDeletion(Deletion deletion) {
-        all.putDeletion(deletion);
     }
 }

@@ -1,12 +1,10 @@
 package io.culver.accounts.hosting;
 
+import io.culver.accounts.directory.ForwardingDirectory;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.hosting.ledger.Share;
 import io.culver.accounts.store.AccountDirectory;
-import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
-import io.culver.accounts.store.DirectorySlice;
-import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -14,7 +12,6 @@ import io.culver.model.MailException;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,10 +25,9 @@ import org.slf4j.LoggerFactory;
  * A directory whose changes keep within the limits of domains, and keep their index. Every way by
  * which an account gets or loses a login name ends here.
  */
-final class LimitedDirectory implements AccountDirectory {
+final class LimitedDirectory extends ForwardingDirectory {
     private static final Logger log = LoggerFactory.getLogger(LimitedDirectory.class);
 
-    private final AccountDirectory all;
     private final NameForms forms;
     private final DomainIndex index;
     private final DomainUsageUpdates usageUpdates;
@@ -44,7 +40,7 @@ final class LimitedDirectory implements AccountDirectory {
             DomainIndex index,
             DomainUsageUpdates usageUpdates,
             StandardQuotas quotas) {
-        this.all = all;
+        super(all);
         this.forms = forms;
         this.index = index;
         this.usageUpdates = usageUpdates;
@@ -209,60 +205,5 @@ final class LimitedDirectory implements AccountDirectory {
                     .setCause(failure)
                     .log("Index of domains may keep a name that no account has; lists skip it");
         }
-    }
-
-    @Override
-    public Optional<DirectoryEntry> find(LoginName name) {
-        return all.find(name);
-    }
-
-    @Override
-    public Optional<DirectoryEntry> findQuickly(LoginName name) {
-        return all.findQuickly(name);
-    }
-
-    @Override
-    public Page page(Optional<LoginName> after, int limit) {
-        return all.page(after, limit);
-    }
-
-    @Override
-    public void forEach(Consumer<DirectoryEntry> visitor) {
-        all.forEach(visitor);
-    }
-
-    @Override
-    public void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
-        all.forEach(slice, visitor);
-    }
-
-    @Override
-    public void forEachDeletion(Consumer<Deletion> visitor) {
-        all.forEachDeletion(visitor);
-    }
-
-    @Override
-    public void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor) {
-        all.forEachDeletion(slice, visitor);
-    }
-
-    @Override
-    public void forgetDeletion(AccountId account) {
-        all.forgetDeletion(account);
-    }
-
-    @Override
-    public Optional<Deletion> findDeletion(AccountId account) {
-        return all.findDeletion(account);
-    }
-
-    @Override
-    public List<Deletion> findDeletions(Collection<LoginName> wanted) {
-        return all.findDeletions(wanted);
-    }
-
-    @Override
-    public void putDeletion(Deletion deletion) {
-        all.putDeletion(deletion);
     }
 }
