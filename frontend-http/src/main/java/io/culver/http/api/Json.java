@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Writes maps, lists, texts, numbers and truth values as JSON. RFC 8259 */
-final class Json {
+public final class Json {
     static final String TYPE = "application/json";
 
     private static final JsonFactory FACTORY = new JsonFactory();
@@ -26,7 +26,8 @@ final class Json {
         return object;
     }
 
-    static String write(Object value, boolean isIndented) {
+    /** Ends with a line feed. */
+    public static String write(Object value, boolean isIndented) {
         var text = new StringWriter();
         try (JsonGenerator json = FACTORY.createGenerator(text)) {
             write(isIndented ? json.useDefaultPrettyPrinter() : json, value);

@@ -1,17 +1,13 @@
 package io.culver.standalone.command;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
+import io.culver.http.api.Json;
 import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Prints JSON objects, each in a line of its own. RFC 8259 */
 final class JsonOutput {
-    private static final JsonFactory JSON = new JsonFactory();
 
     private final PrintWriter out;
 
@@ -24,41 +20,24 @@ final class JsonOutput {
      * Collection} are printed as text. Empty texts and collections are left out.
      */
     void print(Map<String, ?> object) {
-        var line = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(line)) {
-            write(json, object);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
-        out.println(line);
+        out.print(Json.write(plain(object), false));
     }
 
     private static boolean isEmpty(Object value) {
         return value instanceof Collection<?> many ? many.isEmpty() : value.equals("");
     }
 
-    private static void write(JsonGenerator json, Object value) throws IOException {
-        switch (value) {
-            case Long number -> json.writeNumber(number);
-            case Boolean truth -> json.writeBoolean(truth);
+    private static Object plain(Object value) {
+        return switch (value) {
+            case Long _, Boolean _ -> value;
             case Map<?, ?> object -> {
-                json.writeStartObject();
-                for (var field : object.entrySet()) {
-                    if (!isEmpty(field.getValue())) {
-                        json.writeFieldName(field.getKey().toString());
-                        write(json, field.getValue());
-                    }
-                }
-                json.writeEndObject();
+                Map<Object, Object> fields = new LinkedHashMap<>(object);
+                fields.values().removeIf(JsonOutput::isEmpty);
+                fields.replaceAll((_, field) -> plain(field));
+                yield fields;
             }
-            case Collection<?> many -> {
-                json.writeStartArray();
-                for (Object each : many) {
-                    write(json, each);
-                }
-                json.writeEndArray();
-            }
-            default -> json.writeString(value.toString());
-        }
+            case Collection<?> many -> many.stream().map(JsonOutput::plain).toList();
+            default -> value.toString();
+        };
     }
 }
