@@ -6,6 +6,7 @@ import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.store.CombinedChanges;
 import io.culver.model.DomainName;
+import io.culver.model.Doubling;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -103,8 +104,7 @@ final class LedgerChanges {
     }
 
     private void pause(int attempt) {
-        long bound = Duration.ofMillis(2).toNanos() << Math.min(attempt, 16);
-        LockSupport.parkNanos(
-                random.nextLong(Math.min(bound, DomainLimits.LONGEST_PAUSE.toNanos())));
+        var bounds = new Doubling(Duration.ofMillis(2), DomainLimits.LONGEST_PAUSE);
+        LockSupport.parkNanos(random.nextLong(bounds.after(attempt + 1).toNanos()));
     }
 }

@@ -6,6 +6,7 @@ import io.culver.imap.store.Subscription;
 import io.culver.model.AccountId;
 import io.culver.model.AccountUse;
 import io.culver.model.Actor;
+import io.culver.model.Doubling;
 import io.culver.model.ModSeq;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
@@ -58,7 +59,7 @@ final class ChangeSubscriptions implements AutoCloseable, ChangeStream.Listener 
 
     private final GrantedLogins logins;
     private final Counter breaks;
-    private Duration pause = FrontendLimits.WATCH_PAUSE_MIN;
+    private int breaksInARow;
     private boolean isForLogins;
     private boolean isClosed;
 
@@ -224,7 +225,7 @@ final class ChangeSubscriptions implements AutoCloseable, ChangeStream.Listener 
 
     @Override
     public synchronized void changed(AccountId account, ModSeq upTo) {
-        pause = FrontendLimits.WATCH_PAUSE_MIN;
+        breaksInARow = 0;
         Watched watched = accounts.get(account);
         boolean isNew = watched != null && upTo.isAfter(watched.seen);
         ChangeLine.of(account, upTo).addKeyValue("new", isNew).log("Change received from a node");
@@ -260,12 +261,10 @@ final class ChangeSubscriptions implements AutoCloseable, ChangeStream.Listener 
         } else if (nextPlacing == null) {
             log.atWarn().log("Stream of account changes broke; it is opened again after a pause");
             breaks.increment();
+            var pauses =
+                    new Doubling(FrontendLimits.WATCH_PAUSE_MIN, FrontendLimits.WATCH_PAUSE_MAX);
+            Duration pause = pauses.after(++breaksInARow);
             nextPlacing = timer.schedule(this::placeAll, pause.toMillis(), TimeUnit.MILLISECONDS);
-            Duration longer = pause.multipliedBy(2);
-            pause =
-                    longer.compareTo(FrontendLimits.WATCH_PAUSE_MAX) < 0
-                            ? longer
-                            : FrontendLimits.WATCH_PAUSE_MAX;
         }
     }
 

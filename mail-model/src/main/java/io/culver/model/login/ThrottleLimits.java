@@ -1,5 +1,6 @@
 package io.culver.model.login;
 
+import io.culver.model.Doubling;
 import java.time.Duration;
 
 /**
@@ -37,10 +38,8 @@ public record ThrottleLimits(Duration firstDelay, Duration maxDelay, int perUser
 
     /** The delay after this many wrong passwords. The first is free: it may be a typing error. */
     public Duration delayAfter(int wrongPasswords) {
-        Duration delay = wrongPasswords < 2 ? Duration.ZERO : firstDelay;
-        for (int i = 2; i < wrongPasswords && delay.compareTo(maxDelay) < 0; i++) {
-            delay = delay.multipliedBy(2);
-        }
-        return delay.compareTo(maxDelay) < 0 ? delay : maxDelay;
+        return wrongPasswords < 2
+                ? Duration.ZERO
+                : new Doubling(firstDelay, maxDelay).after(wrongPasswords - 1);
     }
 }

@@ -5,6 +5,7 @@ import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.RetentionSettings;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.model.AccountId;
+import io.culver.model.Doubling;
 import io.culver.model.HeapShare;
 import io.culver.model.QuotaLimits;
 import java.time.Clock;
@@ -203,8 +204,7 @@ public record OwnerEnvironment(
      * {@link MailboxLimits#LONGEST_PAUSE}.
      */
     void pauseBefore(int attempt) {
-        long longest = MailboxLimits.LONGEST_PAUSE.toNanos();
-        long bound = MailboxLimits.FIRST_PAUSE.toNanos() << Math.min(attempt, 16);
-        pause.forAbout(Duration.ofNanos(1 + random.nextLong(Math.min(bound, longest))));
+        var bounds = new Doubling(MailboxLimits.FIRST_PAUSE, MailboxLimits.LONGEST_PAUSE);
+        pause.forAbout(Duration.ofNanos(1 + random.nextLong(bounds.after(attempt + 1).toNanos())));
     }
 }

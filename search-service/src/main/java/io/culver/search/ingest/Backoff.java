@@ -1,5 +1,6 @@
 package io.culver.search.ingest;
 
+import io.culver.model.Doubling;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
@@ -11,7 +12,6 @@ import java.util.random.RandomGenerator;
  * @param most the longest delay after any failure
  */
 record Backoff(Duration first, Duration most, RandomGenerator random) {
-    private static final int DOUBLINGS = 30;
 
     /**
      * The delay after a number of failures in a row: a random time between half and all of the
@@ -19,8 +19,7 @@ record Backoff(Duration first, Duration most, RandomGenerator random) {
      * most}.
      */
     Duration after(int failures) {
-        Duration doubled = first.multipliedBy(1L << Math.clamp(failures - 1, 0, DOUBLINGS));
-        long nanos = (doubled.compareTo(most) < 0 ? doubled : most).toNanos();
+        long nanos = new Doubling(first, most).after(failures).toNanos();
         return Duration.ofNanos(nanos - random.nextLong(nanos / 2 + 1));
     }
 }

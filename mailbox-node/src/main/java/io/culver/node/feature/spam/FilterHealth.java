@@ -1,5 +1,6 @@
 package io.culver.node.feature.spam;
 
+import io.culver.model.Doubling;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -61,8 +62,6 @@ final class FilterHealth {
 
     /** How long a sender waits after a failure. */
     synchronized Duration pause() {
-        Duration pause =
-                SpamLimits.FIRST_PAUSE.multipliedBy(1L << Math.clamp(failuresInARow - 1, 0, 20));
-        return pause.compareTo(SpamLimits.LONGEST_PAUSE) < 0 ? pause : SpamLimits.LONGEST_PAUSE;
+        return new Doubling(SpamLimits.FIRST_PAUSE, SpamLimits.LONGEST_PAUSE).after(failuresInARow);
     }
 }
