@@ -67,9 +67,6 @@ public final class AccountLimits {
     /** Time between two such deletions: the records are kept for days. */
     public static final Duration CLEANUP_INTERVAL = Duration.ofHours(6);
 
-    /** How long a call to another node may take. */
-    public static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
-
     /** How long a write waits for a node's other writes to its section of the registry. */
     public static final Duration SECTION_WAIT = Duration.ofSeconds(30);
 
