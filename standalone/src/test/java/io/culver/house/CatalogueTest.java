@@ -4,6 +4,7 @@ import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
 import static io.culver.storage.catalogue.Fate.Rescue.SKIPPED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.node.NodeCatalogue;
 import io.culver.node.feature.standby.store.SettingRow;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,15 +31,27 @@ import org.junit.jupiter.api.Test;
 class CatalogueTest {
     private static final Catalogue CATALOGUE = NodeCatalogue.ALL;
 
-    /**
-     * What a site of 0.4 ships. As a standby it refuses all else, and as a primary it sends nothing
-     * else.
-     */
-    private static final Pattern SHIPPED_BY_0_4 =
-            Pattern.compile(
-                    "access-...|administrator(-account|s-of .*)?|groups(-of)? .*|journal-.*"
-                            + "|domain(s|-index|-quotas|( |-audit |-brand |-member |-names ).*)"
-                            + "|people(-of)? .*|person-...|moved-...|receiver(s-of .*|-domains .*)?");
+    /** The journals of events, and the rows that belong to them. */
+    private static final Set<String> JOURNALS =
+            Set.of(
+                    "journal-loss",
+                    "journal-pages RECEIVER",
+                    "journal-receivers PART",
+                    "journal-sent RECEIVER");
+
+    /** No journals: a standby of 0.4 took no other new names. They are stored, and so they stay. */
+    private static final Set<String> MISNAMED =
+            Set.of(
+                    "journal-access ACCOUNT",
+                    "journal-aliases PART DOMAIN",
+                    "journal-deleted-XYZ",
+                    "journal-demands-XYZ",
+                    "journal-ended PART",
+                    "journal-former-XYZ",
+                    "journal-ldap-XYZ",
+                    "journal-left-XYZ",
+                    "journal-oidc-XYZ",
+                    "journal-senders-XYZ");
 
     @Test
     void declaresEachTableOfCassandra() throws IOException {
@@ -85,18 +99,19 @@ class CatalogueTest {
     }
 
     @Test
-    void shipsWhatTheLastReleaseShips() {
-        for (Section section : CATALOGUE.sections()) {
-            String name = example(section);
-            // Written only by a site without nodes of 0.4, which no standby of 0.4 follows.
-            boolean isGuarded =
-                    name.matches(
-                            "(site-changed|group-addresses|addresses-of) .*|suspended-domains|domain-changes|hold-...|matter(s|-.*)");
-            assertEquals(
-                    isGuarded || SHIPPED_BY_0_4.matcher(name).matches(),
-                    CATALOGUE.isShipped(name),
-                    name);
-        }
+    void onlyAJournalIsNamedSo() {
+        assertEquals(
+                JOURNALS,
+                CATALOGUE.sections().stream()
+                        .map(Section::form)
+                        .filter(it -> it.startsWith("journal-") && !MISNAMED.contains(it))
+                        .collect(Collectors.toSet()),
+                "name a new section for what it holds");
+    }
+
+    @Test
+    void sectionsKeepTheirStoredNames() {
+        assertTrue(CATALOGUE.sections().stream().map(Section::form).toList().containsAll(MISNAMED));
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** What the registry stores about senders. */
 public final class SenderSections {
-    /** A standby of 0.4 accepts these sections because they begin with {@code journal-}. */
+    /** No journal: the name dates from a rule for standbys of 0.4, and is stored. */
     public static final Section DELEGATES =
             new Section(
                     "journal-senders-XYZ",

@@ -64,7 +64,7 @@ public final class AccessSections {
                     Bound.readByName("N / 4,096"),
                     Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
-    /** A standby of 0.4 accepts these sections because they begin with {@code journal-}. */
+    /** No journal: the name dates from a rule for standbys of 0.4, and is stored. */
     public static final Section DEMANDS =
             new Section(
                     "journal-demands-XYZ",

@@ -13,7 +13,7 @@ import java.util.List;
 
 /** What the registry stores of the history of access. */
 public final class TrailSections {
-    /** A standby of 0.4 accepts these sections because they begin with {@code journal-}. */
+    /** No journal: the name dates from a rule for standbys of 0.4, and is stored. */
     static final Section DAYS =
             new Section(
                     "journal-access ACCOUNT",

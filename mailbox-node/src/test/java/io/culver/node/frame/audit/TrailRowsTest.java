@@ -186,8 +186,7 @@ class TrailRowsTest {
         clock.advance(Duration.ofDays(70));
         assertEquals(
                 List.of(true, true),
-                swept().stream().map(it -> it.section().matches("access-...|journal-.*")).toList(),
-                "a standby of 0.4 takes only such sections");
+                swept().stream().map(it -> it.section().matches("access-...|journal-.*")).toList());
         String left =
                 new String(
                         registry.find("access-000", ID.toString()).orElseThrow().value().toArray(),
