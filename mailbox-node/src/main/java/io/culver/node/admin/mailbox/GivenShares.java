@@ -18,6 +18,7 @@ import io.culver.model.RightsChange;
 import io.culver.storage.Parallel;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -60,10 +61,11 @@ public record GivenShares(
         }
         Predicate<AclEntry> ofGrantee =
                 ends.and(it -> SharingRecords.user(it.identifier()).equals(grantee));
-
         for (SharingRecords.Owner owner : records.owners(List.of(grantee), Integer.MAX_VALUE)) {
             // The thread that removes an account could still commit after a demotion.
-            if (Parallel.await(Parallel.begin(threads, () -> endAt(owner.account(), ofGrantee)))) {
+            Future<Boolean> ending =
+                    Parallel.begin(threads, () -> endAt(owner.account(), ofGrantee));
+            if (Parallel.await(ending)) {
                 records.delete(grantee, owner.account());
             }
         }

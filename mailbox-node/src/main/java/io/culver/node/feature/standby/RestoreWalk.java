@@ -79,14 +79,10 @@ public final class RestoreWalk implements WalkListener {
         for (List<Deletion> some :
                 found.stream().gather(Gatherers.windowFixed(SiteLimits.PER_CALL)).toList()) {
             List<Optional<String>> outcomes = new ArrayList<>();
+            // The jobs need the slots.
             Step.pause(
                     0,
-                    () ->
-                            outcomes.addAll(
-                                    Parallel.map(
-                                            SiteLimits.AT_ONCE,
-                                            some,
-                                            this::undelete))); // the jobs need the slots
+                    () -> outcomes.addAll(Parallel.map(SiteLimits.AT_ONCE, some, this::undelete)));
             for (Optional<String> failure : outcomes) {
                 undeleted += failure.isEmpty() ? 1 : 0;
                 report(failure);

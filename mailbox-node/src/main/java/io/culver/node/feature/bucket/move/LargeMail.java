@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Brings forward the next visit of accounts that have got large mail. A delivery only notes the
@@ -42,12 +43,10 @@ public final class LargeMail {
      * Changes the schedules. An account for which that fails stays noted, and holds up no other.
      */
     public void store() {
+        Function<Map.Entry<AccountId, Instant>, Optional<MailException>> store =
+                it -> tryStoring(it.getKey(), it.getValue());
         List<MailException> failures =
-                Parallel.map(
-                                AT_ONCE,
-                                Map.copyOf(noted).entrySet(),
-                                it -> tryStoring(it.getKey(), it.getValue()))
-                        .stream()
+                Parallel.map(AT_ONCE, Map.copyOf(noted).entrySet(), store).stream()
                         .flatMap(Optional::stream)
                         .toList();
         if (!failures.isEmpty()) {

@@ -42,20 +42,19 @@ final class Workers implements AutoCloseable {
             throw new CancellationException("Interrupted");
         }
         Runnable step = Step.next(() -> visit.accept(account));
-        Parallel.start(
-                threads,
-                () -> {
-                    try {
-                        step.run();
-                    } catch (RuntimeException e) {
-                        if (!(e instanceof MailException refusal
-                                && refusal.error() == MailError.NO_SUCH_ACCOUNT)) {
-                            failures.accept(account, e);
-                        }
-                    } finally {
-                        free.release();
-                    }
-                });
+        Parallel.start(threads, () -> run(account, step));
+    }
+
+    private void run(AccountId account, Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException e) {
+            if (!(e instanceof MailException it && it.error() == MailError.NO_SUCH_ACCOUNT)) {
+                failures.accept(account, e);
+            }
+        } finally {
+            free.release();
+        }
     }
 
     /** Interrupts the visits if this thread is interrupted. */

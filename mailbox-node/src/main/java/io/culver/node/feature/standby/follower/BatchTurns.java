@@ -209,12 +209,8 @@ final class BatchTurns {
     private void compareIfOvertaken(List<Assignment.Item> items) {
         List<Completeness.Part> now = node.rows().completeness().parts();
         if (items.stream().anyMatch(it -> !now.get(it.key().part()).time().equals(it.complete()))) {
-            var _ =
-                    primary.compare(
-                            Parallel.map(
-                                    SiteLimits.AT_ONCE,
-                                    items,
-                                    it -> node.records().summary(it.key())));
+            List<RecordKey> keys = items.stream().map(Assignment.Item::key).toList();
+            var _ = primary.compare(node.records().summaries(keys));
         }
     }
 }

@@ -82,8 +82,7 @@ public record Comparison(StandbyNode node) {
 
     private void compare(Primary primary, List<RecordKey> keys, boolean expectsNone) {
         node.pause(Duration.ZERO);
-        for (Primary.Summary it :
-                primary.compare(Parallel.map(SiteLimits.AT_ONCE, keys, node.records()::summary))) {
+        for (Primary.Summary it : primary.compare(node.records().summaries(keys))) {
             if (expectsNone
                     && node.records().summary(it.key()).equals(it)
                     && node.rows().leftOut(it.key()).isEmpty()) {
@@ -122,7 +121,7 @@ public record Comparison(StandbyNode node) {
         Primary primary = node.primary();
         Parallel.forEach(
                 SiteLimits.AT_ONCE,
-                List.copyOf(accounts),
+                accounts,
                 account -> {
                     node.pause(Duration.ZERO);
                     Unsent before = node.records().unsent(account);

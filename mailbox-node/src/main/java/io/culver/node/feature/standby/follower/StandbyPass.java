@@ -95,10 +95,7 @@ public final class StandbyPass {
         } else { // another node has had these parts, too, and this one may have written last
             work.keys().stream()
                     .gather(Gatherers.windowFixed(SiteLimits.PER_CALL))
-                    .forEach(some ->
-                            primary.compare(
-                                    Parallel.map(
-                                            SiteLimits.AT_ONCE, some, node.records()::summary)));
+                    .forEach(some -> primary.compare(node.records().summaries(some)));
         }
         if (work.overflows()) {
             throw new LinkFailure(LeftOutRows.TOO_MANY);

@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Answers one caller of the port. A call of the standby writes no mail.
@@ -339,11 +340,9 @@ public record ServedPrimary(
     @Override
     public List<Primary.Summary> compare(List<Primary.Summary> others) {
         var _ = checked();
-        return Parallel.map(
-                        SiteLimits.AT_ONCE,
-                        others,
-                        it -> Optional.of(it).filter(this::differs).filter(this::list))
-                .stream()
+        Function<Primary.Summary, Optional<Primary.Summary>> ifListed =
+                it -> Optional.of(it).filter(this::differs).filter(this::list);
+        return Parallel.map(SiteLimits.AT_ONCE, others, ifListed).stream()
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -117,7 +117,7 @@ public final class ChangeList {
         List<Optional<Primary.Pending>> all =
                 Parallel.map(
                         SiteLimits.AT_ONCE,
-                        List.copyOf(found.entrySet()),
+                        found.entrySet(),
                         it -> pending(it.getKey(), it.getValue()));
         return new Listing(
                 all.stream().flatMap(Optional::stream).toList(), found.size() < SiteLimits.CHANGES);
@@ -150,7 +150,7 @@ public final class ChangeList {
                 slices.computeIfAbsent(STANDBY.sliceOf(id), _ -> new LinkedHashMap<>()).put(id, it);
             }
         }
-        Parallel.forEach(SiteLimits.AT_ONCE, List.copyOf(slices.values()), this::confirmAccounts);
+        Parallel.forEach(SiteLimits.AT_ONCE, slices.values(), this::confirmAccounts);
         Parallel.forEach(
                 SiteLimits.AT_ONCE,
                 stored.stream().filter(it -> !it.key().isAccount()).toList(),

@@ -159,6 +159,11 @@ public record SiteRecords(
                 .map(it -> new Primary.Summary(key, Octets.wrap(it), false));
     }
 
+    /** In the order of the keys. */
+    public List<Primary.Summary> summaries(List<RecordKey> keys) {
+        return Parallel.map(SiteLimits.AT_ONCE, keys, this::summary);
+    }
+
     private Primary.Summary summary(AccountId account) {
         Optional<Head> head = store().accountLog().head(account);
         Optional<AccountRecord> record = kept(account);
