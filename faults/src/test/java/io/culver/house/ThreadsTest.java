@@ -21,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.BaseStream;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.junit.jupiter.api.Tag;
@@ -50,14 +49,14 @@ class ThreadsTest {
                     List.of(
                             "Connector",
                             "ContactPoints",
-                            "CqlClient",
                             "DamagedFiles",
                             "DiskCleaner",
                             "RocksGuard",
+                            "SlowCluster",
                             "UnsupportedNodes",
                             "WriteQueue"),
-                    "only computes, in the order of its own queue",
-                    List.of("HashingPool"),
+                    "only hashes, or feeds a program, on platform threads",
+                    List.of("HashingPool", "LearningCommand"),
                     "wraps the executor of its caller",
                     List.of("Workload"),
                     "calls an executor that gives the calling thread a work slot",
@@ -70,13 +69,10 @@ class ThreadsTest {
 
     private static final Map<String, List<String>> OWN_FUTURES =
             Map.of(
-                    "adapts gRPC, Micronaut's health checks or the JDK's HTTP client",
-                    List.of(
-                            "NamedNodes",
-                            "Readiness",
-                            "Reconnection",
-                            "Rspamd",
-                            "VirtualThreadsIndicator"),
+                    "adapts gRPC or Micronaut's health checks",
+                    List.of("NamedNodes", "Readiness", "Reconnection", "VirtualThreadsIndicator"),
+                    "waits for the end of a process",
+                    List.of("TemporaryCassandra", "WorkerMain"),
                     "runs Lucene's work on its bounded pools, or waits for it",
                     List.of(
                             "Cancellation",
@@ -136,7 +132,7 @@ class ThreadsTest {
             return name.matches("then.*|when.*|handle.*|exceptionally.*|.*Async");
         }
         return (owner.isEquivalentTo(Gatherers.class) && name.equals("mapConcurrent"))
-                || (owner.isAssignableTo(BaseStream.class) && name.equals("parallel"))
+                || (owner.getPackageName().equals("java.util.stream") && name.equals("parallel"))
                 || (owner.isAssignableTo(ForkJoinTask.class) && name.matches("fork|invokeAll"))
                 || (owner.isAssignableTo(Timer.class) && name.startsWith("schedule"))
                 || name.equals("parallelStream");

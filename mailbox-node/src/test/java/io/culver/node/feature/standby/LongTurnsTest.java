@@ -83,15 +83,13 @@ class LongTurnsTest extends FollowedPrimary {
         passWithHangingContents(1, released).join();
         released.complete(true);
         Eventually.eventually(() -> standby.state(ADA).messageCount() == 2);
-        Thread passing = Thread.currentThread();
         var passes = new AtomicLong();
         standby.onStore =
                 (name, _, call) -> {
                     if (name.equals("AccountLog.append")) {
                         long pass = passes.get();
                         advance(SiteLimits.TURN.plusSeconds(1));
-                        Eventually.eventually(() ->
-                                passing.equals(Thread.currentThread()) || passes.get() > pass);
+                        Eventually.eventually(() -> isAwaitedByThePass() || passes.get() > pass);
                     }
                     return call.get();
                 };
@@ -104,6 +102,12 @@ class LongTurnsTest extends FollowedPrimary {
         });
 
         assertSame(ADA);
+    }
+
+    /** A turn that can be left out has a thread of its own, which the batch does not run on. */
+    private static boolean isAwaitedByThePass() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(it -> it.getMethodName().equals("takeAccount")));
     }
 
     @Test
