@@ -103,7 +103,7 @@ class PeerSweepersTest {
         start("b").shutdownNow();
         assertDividedBetween("a", "b");
 
-        start("b");
+        start("b", new SweepingGrpcService(_ -> false, (_, _) -> {}, false, false));
         assertDividedBetween("a");
     }
 
