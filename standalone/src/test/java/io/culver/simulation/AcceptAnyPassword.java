@@ -1,10 +1,12 @@
 package io.culver.simulation;
 
 import io.culver.model.AccountId;
+import io.culver.model.login.Identity;
 import io.culver.proto.IdCodec;
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.AuthenticateResponse;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.LogInRequest;
+import io.culver.proto.mailbox.v1.LogInResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.UUID;
 
@@ -16,10 +18,13 @@ final class AcceptAnyPassword extends DirectoryGrpc.DirectoryImplBase {
     static final AccountId ACCOUNT = new AccountId(new UUID(1, 1));
 
     @Override
-    public void authenticate(
-            AuthenticateRequest request, StreamObserver<AuthenticateResponse> response) {
-        response.onNext(
-                AuthenticateResponse.newBuilder().setAccountId(IdCodec.encode(ACCOUNT)).build());
+    public void logIn(LogInRequest request, StreamObserver<LogInResponse> response) {
+        var accepted =
+                AuthenticateResponse.newBuilder()
+                        .setAccountId(IdCodec.encode(ACCOUNT))
+                        .setUser(request.getLogin())
+                        .setCredential(Identity.PASSWORD);
+        response.onNext(LogInResponse.newBuilder().setAccepted(accepted).build());
         response.onCompleted();
     }
 }

@@ -11,45 +11,26 @@ import io.culver.model.login.ThrottleLimits;
 import io.culver.proto.mailbox.v1.AdmissionGrpc;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.testkit.imap.ImapClient;
-import io.grpc.Status;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** The calls of a login, with nodes of this version and with those that lack some calls. */
+/** The calls of a login. */
 class LoginCallsTest {
     private static final Duration SHORT = Duration.ofMillis(10);
     private static final Duration ENDLESS = Duration.ofHours(1);
     private static final String FAILED = "NO [AUTHENTICATIONFAILED] Authentication failed";
 
-    enum Node {
-        CURRENT,
-        /** As version 0.2. */
-        WITHOUT_LOG_IN,
-        /** As version 0.1. */
-        WITHOUT_ADMISSION
-    }
-
     /** A server that trusts nobody. */
-    private static CulverHost host(Node node, Duration delay, int perAddress) {
+    private static CulverHost host(Duration delay, int perAddress) {
         var limits = new ThrottleLimits(delay, delay, 1, perAddress);
         var admission =
                 new AdmissionConfig(List.of(), 1_000, 100, 100, 100, 100, 100, 1, delay, limits);
         var host = new CulverHost(Optional.empty(), admission, Timeouts.STANDARD);
         host.newAccount();
-        if (node != Node.CURRENT) {
-            host.node().refuse(DirectoryGrpc.getLogInMethod(), Status.UNIMPLEMENTED);
-        }
-        if (node == Node.WITHOUT_ADMISSION) {
-            AdmissionGrpc.getServiceDescriptor()
-                    .getMethods()
-                    .forEach(method -> host.node().refuse(method, Status.UNIMPLEMENTED));
-        }
         return host;
     }
 
@@ -80,7 +61,7 @@ class LoginCallsTest {
 
     @Test
     void aLoginIsOneCallAndOneMoreAfterADelay() {
-        try (CulverHost host = host(Node.CURRENT, SHORT, 1_000)) {
+        try (CulverHost host = host(SHORT, 1_000)) {
             assertEquals(FAILED, logIn(host, "nobody", "wrong"));
             assertEquals(Map.of("LogIn", 1L), calls(host), "an unknown user");
             assertAccepted(host);
@@ -95,27 +76,22 @@ class LoginCallsTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void wrongPasswordsDelayUntilTheRightOne(Node node) {
-        try (CulverHost host = host(node, SHORT, 1_000)) {
+    @Test
+    void wrongPasswordsDelayUntilTheRightOne() {
+        try (CulverHost host = host(SHORT, 1_000)) {
             failTwice(host);
             assertEquals(FAILED, logIn(host, host.login(), "third"));
             assertEquals(1, host.hits("login-delay"));
             assertAccepted(host);
             assertEquals(2, host.hits("login-delay"));
-            if (node == Node.WITHOUT_LOG_IN) { // the success is reported in the background
-                eventually(() -> host.answered(AdmissionGrpc.getEndAttemptMethod()) == 4);
-            }
             assertAccepted(host);
             assertEquals(2, host.hits("login-delay"));
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void theDelayComesBeforeTheCheck(Node node) {
-        try (CulverHost host = host(node, ENDLESS, 1_000);
+    @Test
+    void theDelayComesBeforeTheCheck() {
+        try (CulverHost host = host(ENDLESS, 1_000);
                 ImapClient client = host.connect()) {
             failTwice(host);
             long hashes = host.hashes();
@@ -127,14 +103,10 @@ class LoginCallsTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void anAddressThatGuessesIsRejectedExceptForItsKnownUsers(Node node) {
-        try (CulverHost host = host(node, Duration.ZERO, 1)) {
+    @Test
+    void anAddressThatGuessesIsRejectedExceptForItsKnownUsers() {
+        try (CulverHost host = host(Duration.ZERO, 1)) {
             assertAccepted(host);
-            if (node == Node.WITHOUT_LOG_IN) {
-                eventually(() -> host.answered(AdmissionGrpc.getEndAttemptMethod()) == 1);
-            }
             assertEquals(FAILED, logIn(host, "first", "123456"));
             assertEquals(
                     "NO [UNAVAILABLE] Too many login attempts; try again later",
@@ -145,7 +117,7 @@ class LoginCallsTest {
 
     @Test
     void aPollIsThreeCallsWhetherOrNotTheAccountIsLoaded() {
-        try (CulverHost host = host(Node.CURRENT, SHORT, 1_000)) {
+        try (CulverHost host = host(SHORT, 1_000)) {
             session(host, "APPEND INBOX {14+}\r\nSubject: a\r\n\r\n");
             Runnable poll =
                     () -> session(host, "SELECT INBOX", "FETCH * (FLAGS BODY.PEEK[])", "LOGOUT");

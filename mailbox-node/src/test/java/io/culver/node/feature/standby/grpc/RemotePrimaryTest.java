@@ -1,9 +1,11 @@
 package io.culver.node.feature.standby.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.model.AccountId;
 import io.culver.model.Secret;
+import io.culver.node.feature.standby.link.LinkFailure;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.SiteNetwork;
 import io.culver.proto.mailbox.v1.SitesGrpc;
@@ -12,14 +14,13 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class RemotePrimaryTest {
     @Test
-    void aPrimaryWithoutBatchesReturnsNoAccounts() throws IOException {
+    void aPrimaryWithoutBatchesIsNamedAsTooOld() throws IOException {
         String name = InProcessServerBuilder.generateName();
         Server earlier =
                 InProcessServerBuilder.forName(name)
@@ -30,7 +31,8 @@ class RemotePrimaryTest {
         var wanted = new Primary.Wanted(new AccountId(new UUID(1, 1)), Optional.empty(), true);
         try (var primary =
                 new RemotePrimary(() -> InProcessChannelBuilder.forName(name).build(), link)) {
-            assertEquals(Map.of(), primary.accounts(List.of(wanted)));
+            var failure = assertThrows(LinkFailure.class, () -> primary.accounts(List.of(wanted)));
+            assertEquals(LinkFailure.tooOld(name).getMessage(), failure.getMessage());
         } finally {
             earlier.shutdownNow();
         }
