@@ -44,10 +44,8 @@ public interface CopyStore {
     /**
      * Reads the chunk of a file at a multiple of {@link
      * io.culver.search.limits.SearchLimits#COPY_CHUNK}. Fails like {@link #read}.
-     *
-     * @throws IOException if the store can read only whole files
      */
-    Octets readChunk(AccountId account, BlobId blob, DataSize size, long offset) throws IOException;
+    Octets readChunk(AccountId account, BlobId blob, DataSize size, long offset);
 
     /**
      * Deletes an account's copy. If a version is given, deletes the copy only if it has this

@@ -25,12 +25,10 @@ import io.culver.search.limits.SearchLimits;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -113,8 +111,7 @@ public final class GrpcCopyStore implements CopyStore {
     }
 
     @Override
-    public Octets readChunk(AccountId account, BlobId blob, DataSize size, long offset)
-            throws IOException {
+    public Octets readChunk(AccountId account, BlobId blob, DataSize size, long offset) {
         var request =
                 ReadIndexRequest.newBuilder()
                         .setAccountId(IdCodec.encode(account))
@@ -127,20 +124,10 @@ public final class GrpcCopyStore implements CopyStore {
                         .withWaitForReady()
                         .withDeadlineAfter(SearchLimits.QUERY_TIME);
         List<Octets> chunks = new ArrayList<>();
-        try {
-            Responses.takeAll(
-                    stub.read(request),
-                    SearchLimits.QUERY_TIME,
-                    response -> {
-                        if (!response.getIsRequestedChunk()) {
-                            throw new UncheckedIOException(
-                                    new IOException("the mailbox node sends only whole files"));
-                        }
-                        chunks.add(OctetsCodec.decode(response.getOctets()));
-                    });
-        } catch (UncheckedIOException e) {
-            throw Objects.requireNonNull(e.getCause());
-        }
+        Responses.takeAll(
+                stub.read(request),
+                SearchLimits.QUERY_TIME,
+                response -> chunks.add(OctetsCodec.decode(response.getOctets())));
         return chunks.isEmpty() ? Octets.EMPTY : chunks.getFirst();
     }
 

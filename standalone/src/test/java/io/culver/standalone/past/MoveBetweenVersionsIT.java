@@ -1,6 +1,6 @@
 package io.culver.standalone.past;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.standalone.whole.CulverProcess;
@@ -15,9 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Proof
 class MoveBetweenVersionsIT {
     @ParameterizedTest
-    @EnumSource(from = "FOURTH")
-    void namesWhatThatReleaseCannotTake(EarlierVersion version, @TempDir Path folder)
-            throws Exception {
+    @EnumSource(from = "FIFTH")
+    void nothingIsDropped(EarlierVersion version, @TempDir Path folder) throws Exception {
         var present = new PastSite(folder, "present");
         var earlier = new PastSite(folder, "earlier");
         try (CulverProcess _ = present.start();
@@ -27,10 +26,7 @@ class MoveBetweenVersionsIT {
 
             String there = present.run("account", "move", "ada", "--to=" + earlier.data);
 
-            assertEquals(
-                    version == EarlierVersion.FOURTH,
-                    there.contains("dropped: the person's name, which a Culver before 0.5"),
-                    there);
+            assertFalse(there.contains("dropped"), there);
             earlier.run("account", "verify", "ada");
             present.run("account", "delete", "ada");
 

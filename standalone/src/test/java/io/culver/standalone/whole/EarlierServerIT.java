@@ -25,7 +25,7 @@ class EarlierServerIT {
 
     @ParameterizedTest
     @EnumSource(to = "SECOND")
-    void refusesOperationsAndTakesImports(EarlierVersion version)
+    void refusesOperationsAndImports(EarlierVersion version)
             throws IOException, InterruptedException {
         Path data = folder.resolve("server");
         String port = "--port=" + CulverProcess.freePort();
@@ -47,7 +47,7 @@ class EarlierServerIT {
             client.addAccount(new LoginName("ada"), Secret.of("first"));
             Path mail = Files.writeString(folder.resolve("hello.eml"), "Subject: hello\r\n\r\n");
             assertEquals(
-                    0, Culver.run("import", "--account=ada", mail.toString(), "--data=" + data));
+                    1, Culver.run("import", "--account=ada", mail.toString(), "--data=" + data));
         }
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Accounts move between this version and 0.3, the first one that has packs. */
+/** Accounts move here from 0.3, the first one that has packs. */
 @Proof
 @Timeout(900)
 class OldestVersionIT {
@@ -63,7 +63,7 @@ class OldestVersionIT {
     }
 
     @Test
-    void anAccountMovesFromTheEarlierVersionAndBackUnlessItWasRestored() throws Exception {
+    void anAccountMovesFromTheEarlierVersionButNotBack() throws Exception {
         try (CulverProcess _ =
                         CulverProcess.start(
                                 "serve",
@@ -94,7 +94,7 @@ class OldestVersionIT {
                             "From: eve@example.com\nSubject: later\n\nText\n");
             assertHas("imported 1", culver("later", "import --account=ada@example.org " + mail));
             assertHas(
-                    "needs a service of 0.4",
+                    "must run 0.5 or later",
                     culver(
                             "later",
                             "account move ada@example.org --to=" + folder.resolve("earlier")));

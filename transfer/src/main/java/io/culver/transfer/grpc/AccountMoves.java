@@ -35,16 +35,7 @@ public final class AccountMoves {
     /** A part of an account can have 16 MiB, and its frame some more. */
     private static final int MESSAGE_OCTETS_MAX = 32 << 20;
 
-    /** Email ids from here on are of a later life. */
-    private static final long LATER_LIFE = 1L << 40;
-
     private final ServiceConnection client;
-
-    /** Whether the service has turned out to be of a version before 0.4. */
-    private volatile boolean isEarlier;
-
-    /** Whether the service has turned out to know legal holds. */
-    private volatile boolean takesHolds;
 
     /**
      * What the operator allows an account that arrives.
@@ -165,17 +156,7 @@ public final class AccountMoves {
                 .setByOperator(terms.isByOperator())
                 .clearReplacesDeleted();
         AccountParts first = AccountParts.newBuilder().setBeginning(beginning).build();
-        try {
-            CheckAccountResponse answer = check(out -> out.accept(first));
-            takesHolds = answer.getTakesHolds();
-            if (answer.getDeleted() == 0) {
-                return beginning.build();
-            }
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            isEarlier = true;
+        if (checkBeginning(first).getDeleted() == 0) {
             return beginning.build();
         }
         var hasEnd = new AtomicBoolean();
@@ -199,6 +180,22 @@ public final class AccountMoves {
         return beginning.setReplacesDeleted(found.getDeleted()).build();
     }
 
+    /** A service before 0.5 would silently drop parts of the account, such as legal holds. */
+    private CheckAccountResponse checkBeginning(AccountParts first) {
+        try {
+            CheckAccountResponse answer = check(out -> out.accept(first));
+            if (answer.getTakesHolds()) {
+                return answer;
+            }
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+        }
+        throw new MailException(
+                MailError.CANNOT, "the destination must run 0.5 or later: upgrade it");
+    }
+
     private <E extends Exception> CheckAccountResponse check(Parts<E> parts) throws E {
         try (ArrivalCall<CheckAccountResponse> call = new ArrivalCall<>(streams().checkAccount())) {
             parts.sendTo(call::write);
@@ -210,34 +207,17 @@ public final class AccountMoves {
         return parts.hasEnd() || parts.hasEndUnderHold();
     }
 
-    /**
-     * Refuses to pass on a legal hold that must not or cannot arrive. Administrators can read the
-     * words, so they name none.
-     */
-    private void checkHolds(boolean isByOperator, AccountParts parts) {
-        if (!parts.getBeginning().getIsUnderHold() && !parts.hasEndUnderHold()) {
-            return;
-        }
-        if (!isByOperator) {
+    /** Refuses to pass on a legal hold for an administrator, who must not learn the reason. */
+    private static void checkHolds(boolean isByOperator, AccountParts parts) {
+        if (!isByOperator && (parts.getBeginning().getIsUnderHold() || parts.hasEndUnderHold())) {
             throw new MailException(
                     MailError.CANNOT, "The account cannot be transferred now: ask the operator");
-        }
-        if (!takesHolds) {
-            throw new MailException(
-                    MailError.CANNOT, "this account needs a service of 0.5 or later");
         }
     }
 
     /** Gives the service's or the file's beginning the agreed terms. */
-    private AccountParts with(AccountBeginning agreed, AccountParts parts) {
+    private static AccountParts with(AccountBeginning agreed, AccountParts parts) {
         checkHolds(agreed.getByOperator(), parts);
-        if (isEarlier
-                && parts.getContentsList().stream().anyMatch(it -> it.getEmailId() >= LATER_LIFE)) {
-            // It would reserve all ids up to this one, for years.
-            throw new MailException(
-                    MailError.CANNOT,
-                    "an account that was restored or resynchronized needs a service of 0.4 or later");
-        }
         return parts.hasBeginning()
                 ? parts.toBuilder()
                         .setBeginning(
@@ -265,7 +245,7 @@ public final class AccountMoves {
         }
         AccountId account = client.findAccount(login);
         // An earlier move may have brought it to a place that has lost it since.
-        boolean isHeld = LogEnd.read(client, account).filter(LogEnd::isHeld).isPresent();
+        boolean isHeld = LogEnd.read(client, account).isHeld();
         var there = new AccountMoves(target);
         AccountBeginning agreed =
                 there.agree(
@@ -287,7 +267,7 @@ public final class AccountMoves {
             Consumer<AccountParts> both =
                     new MessageCount(progress)
                             .andThen(dropped)
-                            .andThen(parts -> arrival.write(there.with(agreed, parts)))
+                            .andThen(parts -> arrival.write(with(agreed, parts)))
                             .andThen(parts ->
                                     parts.getObjectsList()
                                             .forEach(it -> rest.addKnownObjects(it.getObjectId())));

@@ -8,28 +8,23 @@ import io.culver.proto.FlagCodec;
 import io.culver.proto.InternalDateCodec;
 import io.culver.proto.OctetsCodec;
 import io.culver.proto.client.ServiceCalls;
-import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
 import io.culver.proto.mailbox.v1.ImportRequest;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.transfer.mailfile.FoundMessage;
 import io.grpc.Channel;
-import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Uploads messages by Import, or by Append if the service is of an earlier version. Thread-safe.
- */
+/** Uploads messages in batches. Thread-safe. */
 final class BatchUploads {
     /** How many octets of messages one request carries. */
     private static final int PIECE = 256 * 1024;
 
     private final MessagesGrpc.MessagesBlockingV2Stub stub;
     private final ByteString accountId;
-    private volatile boolean hasImport = true;
 
     BatchUploads(Channel channel, ByteString accountId) {
         this.stub = MessagesGrpc.newBlockingV2Stub(channel).withOnReadyThreshold(PIECE);
@@ -51,26 +46,15 @@ final class BatchUploads {
                         .setMessages(batch.size())
                         .setIndex(isIndexed)
                         .build();
-        List<ImportRequest.Piece> pieces = pieces(batch);
+
         try {
-            if (hasImport) {
-                try {
-                    return send(calls().import_(), asImport(first, pieces), turn);
-                } catch (StatusException e) {
-                    if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                        throw e;
-                    }
-                    hasImport = false;
-                }
-            }
-            return send(calls().append(), asAppend(first, pieces), turn);
+            return send(
+                    stub.withDeadlineAfter(ServiceCalls.UPLOAD).import_(),
+                    asImport(first, pieces(batch)),
+                    turn);
         } catch (StatusException e) {
             throw ServiceCalls.changeFailed(e);
         }
-    }
-
-    private MessagesGrpc.MessagesBlockingV2Stub calls() {
-        return stub.withDeadlineAfter(ServiceCalls.UPLOAD);
     }
 
     /** They share the octets of the messages. */
@@ -112,33 +96,13 @@ final class BatchUploads {
         return requests;
     }
 
-    private static List<AppendRequest> asAppend(
-            ImportRequest first, List<ImportRequest.Piece> pieces) {
-        List<AppendRequest> requests = new ArrayList<>();
-        for (ImportRequest.Piece piece : pieces) {
-            if (piece.hasSize()) {
-                var start =
-                        AppendRequest.Start.newBuilder()
-                                .setAccountId(first.getAccountId())
-                                .setOpId(first.getOpId())
-                                .setMailbox(first.getMailbox())
-                                .setFlags(piece.getFlags())
-                                .setOctets(piece.getSize());
-                if (piece.hasInternalDate()) {
-                    start.setInternalDate(piece.getInternalDate());
-                }
-                requests.add(AppendRequest.newBuilder().setStart(start).build());
-            }
-            requests.add(AppendRequest.newBuilder().setOctets(piece.getOctets()).build());
-        }
-        return requests;
-    }
-
-    private static <Q> AppendResponse send(
-            BlockingClientCall<Q, AppendResponse> call, List<Q> requests, Runnable turn)
+    private static AppendResponse send(
+            BlockingClientCall<ImportRequest, AppendResponse> call,
+            List<ImportRequest> requests,
+            Runnable turn)
             throws StatusException {
         try {
-            for (Q request : requests) {
+            for (ImportRequest request : requests) {
                 if (!call.write(request)) {
                     call.read(); // the service has refused, and this throws the reason
                 }

@@ -11,15 +11,11 @@ import java.util.function.Consumer;
 /** Sees the parts of an account on their way, and names what has not arrived. */
 final class DroppedParts implements Consumer<AccountParts> {
     private final Set<String> atTheSource = new LinkedHashSet<>();
-    private final Set<String> rows = new LinkedHashSet<>();
 
     @Override
     public void accept(AccountParts parts) {
         if (!parts.getDropped().isEmpty()) {
             atTheSource.add(parts.getDropped());
-        }
-        if (parts.hasRow()) {
-            rows.add(parts.getRow().getContent());
         }
     }
 
@@ -28,9 +24,6 @@ final class DroppedParts implements Consumer<AccountParts> {
         List<String> all = new ArrayList<>(arrival.getDroppedList());
         all.addAll(atTheSource);
         all.removeAll(arrival.getKeptList());
-        if (!arrival.getTakesRows()) {
-            rows.forEach(it -> all.add(it + ", which a Culver before 0.5 cannot take"));
-        }
         return all;
     }
 }

@@ -48,7 +48,7 @@ public final class SourceChanges {
     }
 
     /** See {@link LogEnd#read}. */
-    public Optional<LogEnd> logEnd() {
+    public LogEnd logEnd() {
         return LogEnd.read(client, account);
     }
 

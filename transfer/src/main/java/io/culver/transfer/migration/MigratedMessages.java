@@ -43,20 +43,20 @@ final class MigratedMessages {
     private final Path file;
     private final Map<Key, Entry> entries = new HashMap<>();
 
-    private final Supplier<Optional<LogEnd>> log;
+    private final Supplier<LogEnd> log;
 
     /** While the file is read: the change of the present batch. */
     private Optional<ModSeq> batch = Optional.empty();
 
-    private MigratedMessages(Path file, Supplier<Optional<LogEnd>> log) {
+    private MigratedMessages(Path file, Supplier<LogEnd> log) {
         this.log = log;
         this.file = file;
     }
 
-    static MigratedMessages read(Path file, Supplier<Optional<LogEnd>> log) throws IOException {
+    static MigratedMessages read(Path file, Supplier<LogEnd> log) throws IOException {
         var migrated = new MigratedMessages(file, log);
         if (Presence.exists(file)) {
-            Optional<LogEnd> end = log.get();
+            LogEnd end = log.get();
             try (BufferedReader in =
                     FileOwner.read(
                             file,
@@ -67,7 +67,7 @@ final class MigratedMessages {
         return migrated;
     }
 
-    private void parse(String line, Optional<LogEnd> end) {
+    private void parse(String line, LogEnd end) {
         String[] words = line.split(" ", -1);
         if (!words[words.length - 1].equals(END)) {
             return;
@@ -77,7 +77,7 @@ final class MigratedMessages {
                 batch = Optional.of(new ModSeq(Long.parseLong(words[1])));
                 return;
             }
-            if (end.filter(it -> !it.has(batch)).isPresent()) {
+            if (!end.has(batch)) {
                 return;
             }
             var key = new Key(Long.parseLong(words[1]), new Uid(Long.parseLong(words[2])));
@@ -133,10 +133,13 @@ final class MigratedMessages {
      */
     void add(List<Entry> fresh, List<Entry> outdated) throws IOException {
         boolean isNew = !Presence.exists(file);
-        Optional<LogEnd> end = fresh.isEmpty() && outdated.isEmpty() ? Optional.empty() : log.get();
+        Optional<ModSeq> last =
+                fresh.isEmpty() && outdated.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(log.get().last());
         try (BufferedWriter out = FileOwner.read(file, this::openToAppend)) {
-            if (end.isPresent()) {
-                out.write("\n" + CHANGE + " " + end.get().last().value() + " " + END);
+            if (last.isPresent()) {
+                out.write("\n" + CHANGE + " " + last.get().value() + " " + END);
             }
             for (Entry each : outdated) {
                 entries.remove(each.key);

@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.culver.model.Flag;
 import io.culver.model.Flags;
+import io.culver.model.Lives;
+import io.culver.model.ModSeq;
 import io.culver.model.Uid;
 import io.culver.testkit.disk.PowerCutDisk;
+import io.culver.transfer.grpc.LogEnd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The record of imported messages. */
 class MigratedMessagesTest {
+    private static final LogEnd LOG = new LogEnd(new ModSeq(1), Lives.FIRST, false);
+
     private static final long VALIDITY = 1_700_000_000;
 
     @TempDir private Path folder;
@@ -26,15 +31,15 @@ class MigratedMessagesTest {
     @Test
     void keepsTheCompleteLinesOfATruncatedFile() throws IOException {
         Path whole = folder.resolve("whole");
-        MigratedMessages migrated = MigratedMessages.read(whole, Optional::empty);
+        MigratedMessages migrated = MigratedMessages.read(whole, () -> LOG);
         migrated.add(List.of(entry(12), entry(123)), List.of());
         migrated.add(List.of(entry(1234)), List.of(entry(123)));
         String text = Files.readString(whole);
 
         for (int length = 0; length <= text.length(); length++) {
             Path cut = Files.writeString(folder.resolve("cut"), text.substring(0, length));
-            MigratedMessages.read(cut, Optional::empty).add(List.of(entry(5)), List.of());
-            MigratedMessages again = MigratedMessages.read(cut, Optional::empty);
+            MigratedMessages.read(cut, () -> LOG).add(List.of(entry(5)), List.of());
+            MigratedMessages again = MigratedMessages.read(cut, () -> LOG);
             assertTrue(again.find(VALIDITY, message(5)).isPresent(), "cut at " + length);
             assertEquals(
                     text.substring(0, length)
@@ -52,7 +57,7 @@ class MigratedMessagesTest {
 
     @Test
     void findsAMessageOnlyIfSizeAndDateMatch() throws IOException {
-        MigratedMessages migrated = MigratedMessages.read(folder.resolve("some"), Optional::empty);
+        MigratedMessages migrated = MigratedMessages.read(folder.resolve("some"), () -> LOG);
         migrated.add(List.of(entry(1)), List.of());
         assertEquals(Optional.of(entry(1)), migrated.find(VALIDITY, message(1)));
         assertEquals(Optional.empty(), migrated.find(VALIDITY + 1, message(1)));
@@ -68,10 +73,10 @@ class MigratedMessagesTest {
         assumeTrue(mounted.isPresent(), "needs root, to mount a file system");
         try (PowerCutDisk disk = mounted.get()) {
             Path file = disk.root().resolve("record");
-            MigratedMessages.read(file, Optional::empty).add(List.of(entry(1)), List.of());
-            MigratedMessages.read(file, Optional::empty).add(List.of(entry(2)), List.of());
+            MigratedMessages.read(file, () -> LOG).add(List.of(entry(1)), List.of());
+            MigratedMessages.read(file, () -> LOG).add(List.of(entry(2)), List.of());
             disk.cutPower();
-            assertEquals(2, MigratedMessages.read(file, Optional::empty).entries().size());
+            assertEquals(2, MigratedMessages.read(file, () -> LOG).entries().size());
         }
     }
 

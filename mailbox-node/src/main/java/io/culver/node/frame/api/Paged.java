@@ -26,14 +26,6 @@ public interface Paged {
         return false;
     }
 
-    /**
-     * Whether a running Culver of an earlier version knows {@link #limit}, so that the command may
-     * ask for large pages.
-     */
-    default boolean alwaysHadPages() {
-        return true;
-    }
-
     /** Fails with {@code INVALID} if the limit is out of range. */
     default int pageSize() {
         int size = limit().orElse(100);

@@ -12,9 +12,7 @@ public final class Pages {
     /** Runs the operation for one page after the other. */
     public static <R extends Record> void forEach(
             Operation<?, R> first, Function<Operation<?, R>, R> run, Consumer<R> pages) {
-        boolean keepsLimit =
-                !Field.valuesOf(first, "limit").isEmpty()
-                        || (first instanceof Paged it && !it.alwaysHadPages());
+        boolean keepsLimit = !Field.valuesOf(first, "limit").isEmpty();
         Operation<?, R> operation = keepsLimit ? first : with(first, "limit", List.of(Paged.MOST));
         while (true) {
             R page = run.apply(operation);

@@ -32,11 +32,6 @@ public record ShowAccessTrail(
         @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
         implements Operation<AuditTopic, AccessTrail.Steps>, Paged {
     @Override
-    public boolean alwaysHadPages() {
-        return false;
-    }
-
-    @Override
     public AccessTrail.Steps run(Call<AuditTopic> on) {
         return on.topic().rows().page(on.accounts().names().entry(account), after, pageSize());
     }
