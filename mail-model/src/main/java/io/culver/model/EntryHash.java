@@ -2,7 +2,6 @@ package io.culver.model;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 
 /**
@@ -23,18 +22,10 @@ public record EntryHash(UUID value) {
     }
 
     private static EntryHash of(ByteBuffer octets) {
-        MessageDigest sha256 = sha256();
+        MessageDigest sha256 = Sha256.create();
         sha256.update(octets);
         ByteBuffer hash = ByteBuffer.wrap(sha256.digest());
         return new EntryHash(new UUID(hash.getLong(), hash.getLong()));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 
     /** Parses the output of {@link #toString}. */

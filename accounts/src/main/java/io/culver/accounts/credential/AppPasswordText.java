@@ -2,9 +2,9 @@ package io.culver.accounts.credential;
 
 import io.culver.model.Octets;
 import io.culver.model.Secret;
+import io.culver.model.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -51,12 +51,7 @@ public final class AppPasswordText {
         if (text.length() != LENGTH || text.chars().anyMatch(c -> ALPHABET.indexOf(c) < 0)) {
             return Optional.empty();
         }
-        try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            return Optional.of(
-                    Octets.wrap(sha256.digest(text.getBytes(StandardCharsets.US_ASCII))));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        MessageDigest sha256 = Sha256.create();
+        return Optional.of(Octets.wrap(sha256.digest(text.getBytes(StandardCharsets.US_ASCII))));
     }
 }

@@ -1,9 +1,8 @@
 package io.culver.accounts.credential;
 
 import io.culver.model.Octets;
+import io.culver.model.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.Locale;
 import java.util.random.RandomGenerator;
 
@@ -28,14 +27,10 @@ final class RecoveryCode {
     }
 
     static Octets hash(String code) {
-        try {
-            return Octets.wrap(
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(
-                                    code.toLowerCase(Locale.ROOT)
-                                            .getBytes(StandardCharsets.ISO_8859_1)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Octets.wrap(
+                Sha256.create()
+                        .digest(
+                                code.toLowerCase(Locale.ROOT)
+                                        .getBytes(StandardCharsets.ISO_8859_1)));
     }
 }

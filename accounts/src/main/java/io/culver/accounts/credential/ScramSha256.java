@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.culver.accounts.access.ExtraCredential.ScramKeys;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
+import io.culver.model.Sha256;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.text.Normalizer;
@@ -81,10 +82,6 @@ public final class ScramSha256 {
     }
 
     public static Octets hash(Octets octets) {
-        try {
-            return Octets.wrap(MessageDigest.getInstance("SHA-256").digest(octets.toArray()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Octets.wrap(Sha256.create().digest(octets.toArray()));
     }
 }

@@ -3,10 +3,10 @@ package io.culver.lmtp.session;
 import io.culver.lmtp.store.Recipient;
 import io.culver.mime.HeaderBlock;
 import io.culver.model.OpId;
+import io.culver.model.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -50,18 +50,10 @@ final class DeliveryIds {
         if (!isQueued) {
             return random.get();
         }
-        MessageDigest all = sha256();
+        MessageDigest all = Sha256.create();
         all.update(digest);
         String target = recipient.account() + "+" + recipient.detail();
         ByteBuffer id = ByteBuffer.wrap(all.digest(target.getBytes(StandardCharsets.UTF_8)));
         return new OpId(new UUID(id.getLong(), id.getLong()));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 }

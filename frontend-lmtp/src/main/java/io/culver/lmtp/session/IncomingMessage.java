@@ -7,6 +7,7 @@ import io.culver.lmtp.protocol.RefusedException;
 import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.store.Content;
 import io.culver.model.DataSize;
+import io.culver.model.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -35,7 +35,7 @@ final class IncomingMessage implements Content, AutoCloseable {
     private final Path directory;
     private final Semaphore memory;
     private final DataSize max;
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Sha256.create();
     private ByteArrayOutputStream first = new ByteArrayOutputStream();
     private byte[] beginning = new byte[0];
     private @Nullable FileChannel file;
@@ -53,14 +53,6 @@ final class IncomingMessage implements Content, AutoCloseable {
         this.memory = memory;
         this.directory = directory;
         this.max = max;
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 
     /** Adds octets. Once the message is refused, they are dropped and {@link #end} fails. */

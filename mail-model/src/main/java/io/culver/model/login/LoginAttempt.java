@@ -5,11 +5,11 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Network;
 import io.culver.model.Secret;
+import io.culver.model.Sha256;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -87,12 +87,8 @@ public record LoginAttempt(
     }
 
     private static byte[] hash(byte[] salt, Secret secret) {
-        try {
-            MessageDigest hash = MessageDigest.getInstance("SHA-256");
-            hash.update(salt);
-            return hash.digest(secret.reveal());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        MessageDigest hash = Sha256.create();
+        hash.update(salt);
+        return hash.digest(secret.reveal());
     }
 }

@@ -7,11 +7,10 @@ import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.Octets;
 import io.culver.model.QuotaSetting;
+import io.culver.model.Sha256;
 import io.culver.model.UidSet;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -141,16 +140,8 @@ public record RequestDigest(int value) {
 
         RequestDigest digest() {
             byte[] octets = all.toString().getBytes(StandardCharsets.UTF_8);
-            int value = ByteBuffer.wrap(sha256().digest(octets)).getInt();
+            int value = ByteBuffer.wrap(Sha256.create().digest(octets)).getInt();
             return new RequestDigest(value == 0 ? 1 : value); // 0 is the default of protobuf
-        }
-
-        private static MessageDigest sha256() {
-            try {
-                return MessageDigest.getInstance("SHA-256");
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("every Java has SHA-256", e);
-            }
         }
     }
 

@@ -1,6 +1,5 @@
 package io.culver.mailbox.ingest;
 
-import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.BlobStore;
@@ -12,6 +11,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
+import io.culver.model.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.HexFormat;

@@ -1,10 +1,10 @@
 package io.culver.mailbox.ingest;
 
-import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mime.HeaderBlock;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
 import io.culver.model.RawText;
+import io.culver.model.Sha256;
 import io.culver.model.ThreadId;
 import java.nio.ByteBuffer;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.culver.mailbox.order;
 
+import io.culver.model.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Hashes message ids to 8 octets, to save the memory of their text. The hash is keyed with a
@@ -19,11 +19,7 @@ final class MessageIdHashes {
 
     MessageIdHashes(byte[] secret) {
         this.secret = secret.clone();
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        digest = Sha256.create();
     }
 
     /** Hashes an id. Ids are case-sensitive. RFC 5256 §3 */

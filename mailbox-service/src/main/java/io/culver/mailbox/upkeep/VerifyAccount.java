@@ -1,7 +1,6 @@
 package io.culver.mailbox.upkeep;
 
 import io.culver.mailbox.codec.meta.Blob;
-import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.domain.AccountState;
@@ -19,6 +18,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
 import io.culver.model.MessageRow;
+import io.culver.model.Sha256;
 import io.culver.model.Span;
 import java.security.MessageDigest;
 import java.util.ArrayList;

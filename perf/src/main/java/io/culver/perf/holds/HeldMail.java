@@ -1,7 +1,7 @@
 package io.culver.perf.holds;
 
-import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.model.LoginName;
+import io.culver.model.Sha256;
 import io.culver.node.admin.account.DeleteAccount;
 import io.culver.node.feature.hold.AddHold;
 import io.culver.node.feature.hold.store.MatterName;

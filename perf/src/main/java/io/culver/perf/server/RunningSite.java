@@ -1,8 +1,8 @@
 package io.culver.perf.server;
 
-import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.model.HostPort;
 import io.culver.model.Secret;
+import io.culver.model.Sha256;
 import io.culver.node.feature.standby.AddSite;
 import io.culver.node.feature.standby.FollowSite;
 import io.culver.node.feature.standby.ShowSite;

@@ -1,9 +1,9 @@
 package io.culver.search.copy;
 
 import io.culver.model.Octets;
+import io.culver.model.Sha256;
 import java.io.IOException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.regex.Pattern;
 import org.apache.lucene.codecs.CodecUtil;
 import org.apache.lucene.store.Directory;
@@ -36,12 +36,10 @@ final class LuceneFiles {
      */
     static Octets identity(Directory directory, String name) throws IOException {
         try (IndexInput file = directory.openInput(name, IOContext.READONCE)) {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
+            MessageDigest sha256 = Sha256.create();
             sha256.update(CodecUtil.readIndexHeader(file));
             sha256.update(CodecUtil.readFooter(file));
             return Octets.wrap(sha256.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 }

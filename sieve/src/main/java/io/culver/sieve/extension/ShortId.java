@@ -1,8 +1,8 @@
 package io.culver.sieve.extension;
 
+import io.culver.model.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Makes the ids that {@code duplicate} and {@code vacation} remember, from texts of any length. */
@@ -14,16 +14,12 @@ final class ShortId {
      * "a", "bc"}.
      */
     static String of(String... texts) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (String text : texts) {
-                byte[] octets = text.getBytes(StandardCharsets.UTF_8);
-                digest.update((octets.length + ":").getBytes(StandardCharsets.US_ASCII));
-                digest.update(octets);
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e); // each JVM has it
+        MessageDigest digest = Sha256.create();
+        for (String text : texts) {
+            byte[] octets = text.getBytes(StandardCharsets.UTF_8);
+            digest.update((octets.length + ":").getBytes(StandardCharsets.US_ASCII));
+            digest.update(octets);
         }
+        return HexFormat.of().formatHex(digest.digest());
     }
 }

@@ -2,7 +2,7 @@ package io.culver.standalone.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.file.DurableFiles;
-import io.culver.mailbox.codec.meta.Sha256;
+import io.culver.model.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

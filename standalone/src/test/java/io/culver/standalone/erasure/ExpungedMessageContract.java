@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.CoreHooks;
-import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.IndexFiles;
 import io.culver.mailbox.store.Store;
@@ -16,6 +15,7 @@ import io.culver.model.IndexFile;
 import io.culver.model.LoginName;
 import io.culver.model.ModSeq;
 import io.culver.model.Secret;
+import io.culver.model.Sha256;
 import io.culver.node.feature.bucket.access.ParcelRecords;
 import io.culver.node.feature.bucket.domain.ObjectName;
 import io.culver.node.feature.bucket.domain.PackedMessage;

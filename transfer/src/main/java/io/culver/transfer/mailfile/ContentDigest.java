@@ -1,13 +1,13 @@
 package io.culver.transfer.mailfile;
 
 import io.culver.model.Octets;
+import io.culver.model.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** The hash that identifies a message's content. The mailbox service stores the same hash. */
@@ -16,23 +16,15 @@ public final class ContentDigest {
 
     /** SHA-256 in hexadecimal. */
     public static String of(Octets octets) {
-        MessageDigest sha256 = sha256();
+        MessageDigest sha256 = Sha256.create();
         sha256.update(octets.shared());
         return HexFormat.of().formatHex(sha256.digest());
     }
 
     static String of(Path file) throws IOException {
-        try (var in = new DigestInputStream(Files.newInputStream(file), sha256())) {
+        try (var in = new DigestInputStream(Files.newInputStream(file), Sha256.create())) {
             in.transferTo(OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(in.getMessageDigest().digest());
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 }

@@ -3,9 +3,8 @@ package io.culver.node.frame.access;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
+import io.culver.model.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
@@ -60,11 +59,7 @@ record Token(boolean isOfConsole, String holder, String secret) {
 
     /** What is stored of it. */
     String hash() {
-        try {
-            return encode(MessageDigest.getInstance("SHA-256").digest(text().reveal()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return encode(Sha256.create().digest(text().reveal()));
     }
 
     boolean has(String hash) {

@@ -3,10 +3,10 @@ package io.culver.node.frame.file;
 import io.culver.model.BlobId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Sha256;
 import io.culver.node.frame.api.StoredFile;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.UUID;
 import javax.crypto.Cipher;
@@ -23,11 +23,7 @@ record FileCipher(StoredFile file) {
 
     /** The name of the file's row. */
     String name() {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256.create().digest(key()));
     }
 
     static BlobId blob(String name) {

@@ -7,6 +7,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
+import io.culver.model.Sha256;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Field;
 import io.culver.node.frame.api.Operation;
@@ -25,8 +26,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestInputStream;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -224,14 +223,12 @@ final class TaskArguments {
     }
 
     private static String hash(InputStream octets) {
-        try (var in = new DigestInputStream(octets, MessageDigest.getInstance("SHA-256"))) {
+        try (var in = new DigestInputStream(octets, Sha256.create())) {
             var _ = in.transferTo(OutputStream.nullOutputStream());
             return Base64.getEncoder()
                     .encodeToString(Arrays.copyOf(in.getMessageDigest().digest(), HASH_OCTETS));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 

@@ -3,6 +3,7 @@ package io.culver.mailbox.codec.meta;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
+import io.culver.model.Sha256;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 

@@ -19,6 +19,7 @@ import io.culver.model.Envelope;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
 import io.culver.model.MetaPart;
+import io.culver.model.Sha256;
 import io.culver.proto.EnvelopeCodec;
 import io.culver.sample.MailGenerator;
 import io.culver.sample.MailShape;

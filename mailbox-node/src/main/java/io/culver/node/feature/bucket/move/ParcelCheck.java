@@ -1,9 +1,9 @@
 package io.culver.node.feature.bucket.move;
 
-import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.Octets;
+import io.culver.model.Sha256;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
 import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.node.feature.bucket.domain.Label;

@@ -1,10 +1,10 @@
 package io.culver.node.feature.bucket.move;
 
-import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mailbox.ingest.ChunkFormat;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
+import io.culver.model.Sha256;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
 import io.culver.node.feature.bucket.domain.ObjectName;
 import io.culver.node.feature.bucket.domain.PackedMessage;

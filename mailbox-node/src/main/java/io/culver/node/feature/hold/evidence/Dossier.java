@@ -1,11 +1,11 @@
 package io.culver.node.feature.hold.evidence;
 
-import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mime.EncodedWords;
 import io.culver.model.Address;
 import io.culver.model.Envelope;
 import io.culver.model.MessageMeta;
 import io.culver.model.ModSeq;
+import io.culver.model.Sha256;
 import io.culver.node.feature.hold.Custodian;
 import io.culver.node.frame.api.TextForms;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,6 @@
 package io.culver.node.feature.hold.evidence;
 
 import io.culver.mailbox.codec.meta.Blob;
-import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.ingest.BlobReader;
 import io.culver.mime.text.MailText;
@@ -11,6 +10,7 @@ import io.culver.mime.text.TextSpans;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
+import io.culver.model.Sha256;
 import io.culver.model.Span;
 import java.io.ByteArrayOutputStream;
 import java.security.MessageDigest;

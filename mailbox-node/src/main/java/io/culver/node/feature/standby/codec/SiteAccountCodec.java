@@ -1,6 +1,5 @@
 package io.culver.node.feature.standby.codec;
 
-import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.owner.AccountSnapshot;
@@ -12,6 +11,7 @@ import io.culver.model.EntryHash;
 import io.culver.model.EntryId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import io.culver.model.Sha256;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.Unsent;
 import io.culver.node.feature.transfer.grpc.AccountPartCodec;

@@ -2,13 +2,13 @@ package io.culver.node.feature.standby.follower;
 
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.codec.meta.ContentBlob;
-import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mailbox.ingest.ChunkFormat;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
+import io.culver.model.Sha256;
 import io.culver.node.feature.transfer.move.AccountPart;
 import java.security.MessageDigest;
 import java.util.HexFormat;

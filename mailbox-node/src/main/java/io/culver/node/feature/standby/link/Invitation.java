@@ -1,9 +1,9 @@
 package io.culver.node.feature.standby.link;
 
-import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
+import io.culver.model.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;

@@ -1,6 +1,6 @@
 package io.culver.node.feature.standby.rescue;
 
-import io.culver.mailbox.codec.meta.Sha256;
+import io.culver.model.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;

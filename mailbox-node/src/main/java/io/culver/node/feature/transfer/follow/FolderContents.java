@@ -9,10 +9,10 @@ import io.culver.model.EmailId;
 import io.culver.model.Flags;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Sha256;
 import io.culver.model.Uid;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -50,11 +50,7 @@ final class FolderContents {
         this.copy = copy;
         this.nextEmail = first;
         this.end = end;
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        digest = Sha256.create();
     }
 
     FolderCopy copy() {

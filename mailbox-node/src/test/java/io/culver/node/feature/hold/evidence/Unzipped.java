@@ -2,7 +2,7 @@ package io.culver.node.feature.hold.evidence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.culver.mailbox.codec.meta.Sha256;
+import io.culver.model.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;

@@ -1,4 +1,4 @@
-package io.culver.mailbox.codec.meta;
+package io.culver.model;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
