@@ -197,10 +197,10 @@ public final class MailboxService implements AutoCloseable {
                         LogBounds.STANDARD,
                         config.standardQuota());
         return new AccountOwners(
-                environment
-                        .withQuotas(it -> config.standardQuota().with(quotas.of(it)))
-                        .droppingKeywordsIf(() -> node.peers().allRun(Release.V0_6))
-                        .with(hooks.asReceiver()),
+                environment.serving(
+                        it -> config.standardQuota().with(quotas.of(it)),
+                        () -> node.peers().allRun(Release.V0_6),
+                        hooks.asReceiver()),
                 config.accountHeap());
     }
 

@@ -80,53 +80,16 @@ public record OwnerEnvironment(
                 () -> true);
     }
 
-    /** The same, with a receiver of the logs. */
-    public OwnerEnvironment with(LogReceiver other) {
-        return new OwnerEnvironment(
-                log,
-                snapshots,
-                retentions,
-                guard,
-                contents,
-                clock,
-                random,
-                pause,
-                executor,
-                metrics,
-                standardRetention,
-                bounds,
-                standardQuotas,
-                largest,
-                other,
-                mayDropKeywords);
-    }
-
-    /** The same, with a standard quota that depends on the account. */
-    public OwnerEnvironment withQuotas(Function<AccountId, QuotaLimits> other) {
-        return new OwnerEnvironment(
-                log,
-                snapshots,
-                retentions,
-                guard,
-                contents,
-                clock,
-                random,
-                pause,
-                executor,
-                metrics,
-                standardRetention,
-                bounds,
-                other,
-                largest,
-                receiver,
-                mayDropKeywords);
-    }
-
     /**
-     * The same beside nodes before 0.6, which refuse all mail for a mailbox that has had too many
-     * keywords.
+     * The same for a node that serves accounts.
+     *
+     * @param dropsKeywords false beside nodes before 0.6, which refuse all mail for a mailbox that
+     *     has had too many keywords
      */
-    public OwnerEnvironment droppingKeywordsIf(BooleanSupplier other) {
+    public OwnerEnvironment serving(
+            Function<AccountId, QuotaLimits> quotas,
+            BooleanSupplier dropsKeywords,
+            LogReceiver other) {
         return new OwnerEnvironment(
                 log,
                 snapshots,
@@ -140,10 +103,10 @@ public record OwnerEnvironment(
                 metrics,
                 standardRetention,
                 bounds,
-                standardQuotas,
+                quotas,
                 largest,
-                receiver,
-                other);
+                other,
+                dropsKeywords);
     }
 
     OwnerEnvironment with(AccountLog other) {

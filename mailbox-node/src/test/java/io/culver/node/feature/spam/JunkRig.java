@@ -125,7 +125,10 @@ public final class JunkRig implements AutoCloseable {
                             Duration.ofDays(14),
                             new LogBounds(32, 8, 8),
                             QuotaLimits.NONE);
-            owners = new AccountOwners(environment.with(learning), DataSize.ofMebibytes(16));
+            owners =
+                    new AccountOwners(
+                            environment.serving(_ -> QuotaLimits.NONE, () -> true, learning),
+                            DataSize.ofMebibytes(16));
             nodes.add(this);
         }
 
