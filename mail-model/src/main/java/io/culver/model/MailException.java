@@ -1,6 +1,7 @@
 package io.culver.model;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * An expected refusal of a request, without a stack trace. Its text may be shown to users, except
@@ -72,6 +73,15 @@ public sealed class MailException extends RuntimeException permits LimitExceptio
                                 ? text
                                 : text + "; the change may or may not have been made")
                 : this;
+    }
+
+    /**
+     * For a catch block that can handle only these errors: throws this refusal if it is another.
+     */
+    public void rethrowUnless(MailError... handled) {
+        if (!List.of(handled).contains(error)) {
+            throw this;
+        }
     }
 
     public MailError error() {

@@ -250,10 +250,7 @@ final class DomainUsageUpdates {
         try {
             return Share.of(mail.quotaSettings(account));
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION
-                    && failure.error() != MailError.NO_SUCH_ACCOUNT) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION, MailError.NO_SUCH_ACCOUNT);
             return Share.of(Map.of());
         }
     }

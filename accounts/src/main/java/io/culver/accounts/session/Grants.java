@@ -169,10 +169,8 @@ public final class Grants {
         try {
             return Optional.of(frontEnd.isEmpty() ? decode(token) : check(token, frontEnd));
         } catch (MailException invalid) {
-            if (invalid.error() == MailError.PERMISSION_DENIED) {
-                return Optional.empty();
-            }
-            throw invalid;
+            invalid.rethrowUnless(MailError.PERMISSION_DENIED);
+            return Optional.empty();
         }
     }
 

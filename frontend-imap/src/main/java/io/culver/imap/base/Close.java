@@ -41,9 +41,7 @@ final class Close implements Command.Selected<NoArguments> {
         try {
             selected.mailbox().expunge(selected.view().span());
         } catch (MailException refusal) {
-            if (refusal.error() != MailError.PERMISSION_DENIED) {
-                throw refusal;
-            }
+            refusal.rethrowUnless(MailError.PERMISSION_DENIED);
         }
     }
 }

@@ -127,9 +127,7 @@ public final class Blobs {
             var _ = read(counted(user.openUpload(key)), 1);
             return Optional.of(() -> counted(user.openUpload(key)));
         } catch (MailException failure) {
-            if (failure.error() != MailError.NO_SUCH_MESSAGE) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.NO_SUCH_MESSAGE);
             return Optional.empty();
         }
     }
@@ -156,9 +154,7 @@ public final class Blobs {
             BodyPart structure = new EmailContents(account, found).structure(email);
             return leaf(structure, part.get()).map(it -> storedPart(message, it));
         } catch (MailException failure) {
-            if (failure.error() != MailError.NO_SUCH_MESSAGE) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.NO_SUCH_MESSAGE);
             return Optional.empty();
         }
     }

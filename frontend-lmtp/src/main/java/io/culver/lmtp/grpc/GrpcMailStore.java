@@ -82,10 +82,8 @@ public final class GrpcMailStore implements MailStore {
             return Optional.of(
                     new Recipient(IdCodec.accountId(found.getAccountId()), found.getDetail()));
         } catch (MailException refusal) {
-            if (refusal.error() == MailError.NO_SUCH_ACCOUNT) {
-                return Optional.empty();
-            }
-            throw refusal;
+            refusal.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
+            return Optional.empty();
         }
     }
 
@@ -149,9 +147,7 @@ public final class GrpcMailStore implements MailStore {
         try {
             return call.commitUnlessFiltered();
         } catch (MailException refusal) {
-            if (refusal.error() != MailError.INVALID) {
-                throw refusal;
-            }
+            refusal.rethrowUnless(MailError.INVALID);
             return call.settle().orElseThrow(() -> refusal);
         }
     }
@@ -167,9 +163,7 @@ public final class GrpcMailStore implements MailStore {
         try {
             var _ = calls.change(request, it -> mailboxes(account).create(it.build()));
         } catch (MailException refusal) {
-            if (refusal.error() != MailError.ALREADY_EXISTS) {
-                throw refusal;
-            }
+            refusal.rethrowUnless(MailError.ALREADY_EXISTS);
         }
     }
 
@@ -205,9 +199,7 @@ public final class GrpcMailStore implements MailStore {
             var _ = calls.change(request, it -> filters(account).remember(it.build()));
             return true;
         } catch (MailException refusal) {
-            if (refusal.error() != MailError.ALREADY_EXISTS) {
-                throw refusal;
-            }
+            refusal.rethrowUnless(MailError.ALREADY_EXISTS);
             return false;
         }
     }

@@ -48,10 +48,8 @@ public final class GrpcOwners implements Owners {
                             found.getIsCatchAll(),
                             found.getIsSuspended()));
         } catch (MailException refusal) {
-            if (refusal.error() == MailError.NO_SUCH_ACCOUNT) {
-                return Optional.empty();
-            }
-            throw refusal;
+            refusal.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
+            return Optional.empty();
         }
     }
 

@@ -61,9 +61,7 @@ public record SmtpSubmission(InetSocketAddress server) implements SubmissionRela
 
     /** Throws a failure that may pass. */
     private static String reason(MailException failure) {
-        if (failure.error() != MailError.CANNOT) {
-            throw failure;
-        }
+        failure.rethrowUnless(MailError.CANNOT);
         return String.valueOf(failure.getMessage());
     }
 }

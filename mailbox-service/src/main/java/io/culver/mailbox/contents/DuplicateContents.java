@@ -41,10 +41,7 @@ public record DuplicateContents(ReadContents reads, AppendMessages appends) {
             }
         } catch (MailException failure) {
             upload.discard();
-            if (failure.error() != MailError.CORRUPTION
-                    && failure.error() != MailError.NO_SUCH_MESSAGE) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION, MailError.NO_SUCH_MESSAGE);
             if (batch.size() > 1) {
                 batch.forEach(it -> storeReadable(account, List.of(it), ids));
             }

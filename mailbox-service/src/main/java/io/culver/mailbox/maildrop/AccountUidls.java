@@ -73,9 +73,7 @@ public final class AccountUidls {
         try {
             return read(account);
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             pages.deleteAll(account);
             return Uidls.NONE;
         }

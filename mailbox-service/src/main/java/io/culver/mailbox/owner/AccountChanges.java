@@ -178,9 +178,7 @@ public final class AccountChanges {
         try {
             return read.get();
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             return otherwise.get();
         }
     }

@@ -62,9 +62,7 @@ public final class AccountLosses {
                     .map(AccountLosses::last)
                     .orElse(ModSeq.ZERO);
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             return ModSeq.ZERO; // damaged, which sweeping reports, or just replaced
         }
     }

@@ -114,9 +114,7 @@ final class AccountVerifier {
     }
 
     private boolean requireCorruption(MailException failure) {
-        if (failure.error() != MailError.CORRUPTION) {
-            throw failure;
-        }
+        failure.rethrowUnless(MailError.CORRUPTION);
         hasNewer |= ChecksummedFrame.isNewer(failure);
         return true;
     }

@@ -44,9 +44,7 @@ public final class DeletionGuard {
         try {
             return registry.find(section.of(account).text(), account.toString()).isPresent();
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             // The caller would take the account's log for damaged, and stop serving it.
             throw new MailException(
                     MailError.UNAVAILABLE, "Nothing is deleted, as the registry is damaged");

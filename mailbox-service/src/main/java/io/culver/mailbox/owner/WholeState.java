@@ -215,9 +215,7 @@ public final class WholeState {
                     .filter(it -> FollowingMark.follows(it.annotations()))
                     .isPresent();
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             return false;
         }
     }

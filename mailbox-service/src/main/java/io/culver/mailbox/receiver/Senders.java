@@ -179,9 +179,7 @@ public final class Senders {
         try {
             return sender.take(account, row);
         } catch (MailException failure) {
-            if (failure.error() != MailError.NO_SUCH_ACCOUNT) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
             positions.forget(account.account(), row);
             return AccountSender.Result.DONE;
         }

@@ -314,9 +314,7 @@ public final class TextScan {
                 return Optional.of(
                         spans.stream().map(it -> piece(reader, email, meta, it)).toList());
             } catch (MailException failure) {
-                if (failure.error() != MailError.CORRUPTION) {
-                    throw failure;
-                }
+                failure.rethrowUnless(MailError.CORRUPTION);
                 return Optional.empty();
             }
         }

@@ -68,9 +68,7 @@ public interface BlobStore {
             try {
                 found.put(blob, get(blob, 0));
             } catch (MailException failure) {
-                if (failure.error() != MailError.NO_SUCH_MESSAGE) {
-                    throw failure;
-                }
+                failure.rethrowUnless(MailError.NO_SUCH_MESSAGE);
             }
         }
         return found;

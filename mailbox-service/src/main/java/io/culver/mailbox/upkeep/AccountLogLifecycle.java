@@ -95,9 +95,7 @@ public final class AccountLogLifecycle implements MailLifecycle {
         try {
             return log.head(account).filter(it -> !it.isClosed()).map(_ -> account);
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             return Optional.of(account);
         }
     }

@@ -132,10 +132,7 @@ public final class VerifyAccount {
                     differ(row, "octets do not match their SHA-256");
                 }
             } catch (MailException failure) {
-                if (failure.error() != MailError.CORRUPTION
-                        && failure.error() != MailError.NO_SUCH_MESSAGE) {
-                    throw failure;
-                }
+                failure.rethrowUnless(MailError.CORRUPTION, MailError.NO_SUCH_MESSAGE);
                 differ(row, String.valueOf(failure.getMessage()));
             }
         }

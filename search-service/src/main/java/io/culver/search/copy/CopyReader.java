@@ -126,9 +126,7 @@ public final class CopyReader implements IndexSource, AutoCloseable {
         try {
             return store.find(account);
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             return new CopyStore.Found(Optional.empty(), Optional.empty());
         }
     }

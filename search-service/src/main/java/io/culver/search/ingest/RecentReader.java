@@ -134,9 +134,7 @@ public final class RecentReader implements AutoCloseable {
         try (OpenIndexes.Lease lease = indexes.tryBorrow(account).orElse(null)) {
             return lease == null ? Optional.empty() : read(account, lease);
         } catch (MailException e) {
-            if (e.error() != MailError.NO_SUCH_ACCOUNT) {
-                throw e;
-            }
+            e.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
             return Optional.empty();
         } finally {
             permits.release();

@@ -149,9 +149,7 @@ public final class DemoCommand implements Callable<Integer> {
                     TextForms.format(new OperationsClient(client.channel()).run(add).token())
                             + "\n");
         } catch (MailException refusal) {
-            if (refusal.error() != MailError.ALREADY_EXISTS) {
-                throw refusal;
-            }
+            refusal.rethrowUnless(MailError.ALREADY_EXISTS);
         }
         return Files.exists(kept) ? Files.readString(kept).strip() : "TOKEN";
     }

@@ -87,9 +87,7 @@ final class Foreground {
             client.addAccount(new LoginName(options.account), Secret.of(options.password));
             return true;
         } catch (MailException refusal) {
-            if (refusal.error() != MailError.ALREADY_EXISTS) {
-                throw refusal;
-            }
+            refusal.rethrowUnless(MailError.ALREADY_EXISTS);
             return false;
         }
     }

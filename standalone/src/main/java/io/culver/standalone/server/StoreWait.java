@@ -58,9 +58,7 @@ final class StoreWait {
             try {
                 return create.get();
             } catch (MailException failure) {
-                if (failure.error() != MailError.UNAVAILABLE) {
-                    throw failure;
-                }
+                failure.rethrowUnless(MailError.UNAVAILABLE);
                 meters.getMeters().stream()
                         .filter(it -> it instanceof Gauge || it instanceof FunctionCounter)
                         .filter(it -> !before.contains(it))

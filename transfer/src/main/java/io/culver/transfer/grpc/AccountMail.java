@@ -97,9 +97,7 @@ public final class AccountMail {
         } catch (MailException refusal) {
             if (refusal.error() == MailError.USE_REFUSED) {
                 ensure(name, Optional.empty());
-            } else if (refusal.error() != MailError.ALREADY_EXISTS) {
-                throw refusal;
-            }
+            } else refusal.rethrowUnless(MailError.ALREADY_EXISTS);
         }
     }
 

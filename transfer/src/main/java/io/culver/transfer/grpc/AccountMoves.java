@@ -321,9 +321,7 @@ public final class AccountMoves {
                 return false; // another account has the name: the service refuses this one
             }
         } catch (MailException failure) {
-            if (failure.error() != MailError.NO_SUCH_ACCOUNT) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
             return false;
         }
         if (!hold(login)) {

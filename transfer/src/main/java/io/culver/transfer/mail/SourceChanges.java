@@ -109,10 +109,8 @@ public final class SourceChanges {
         try {
             return Optional.of(mail.open(folders.mailbox(folder)));
         } catch (MailException e) {
-            if (e.error() == MailError.NO_SUCH_MAILBOX) {
-                return Optional.empty();
-            }
-            throw e;
+            e.rethrowUnless(MailError.NO_SUCH_MAILBOX);
+            return Optional.empty();
         }
     }
 

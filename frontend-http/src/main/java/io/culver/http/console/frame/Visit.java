@@ -70,9 +70,7 @@ public final class Visit {
         try {
             caller = Cookie.LOGIN.in(request).map(_ -> client.run(new ShowCaller()));
         } catch (MailException e) {
-            if (e.error() != MailError.AUTHENTICATION_FAILED) {
-                throw e;
-            }
+            e.rethrowUnless(MailError.AUTHENTICATION_FAILED);
             caller = Optional.empty();
         }
         return caller.isPresent();

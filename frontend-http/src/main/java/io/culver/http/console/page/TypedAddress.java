@@ -50,9 +50,7 @@ final class TypedAddress {
             var _ = visit.run(new ShowDomain(domain));
             return true;
         } catch (MailException refusal) {
-            if (refusal.error() != MailError.NO_SUCH_ACCOUNT) {
-                throw refusal;
-            }
+            refusal.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
             return !visit.run(ListAccounts.of(Optional.of(domain))).accounts().isEmpty();
         }
     }

@@ -226,13 +226,12 @@ public final class Fetch implements Command.Selected<Fetch.Request>, Unsolicited
         try {
             stored = selected.mailbox().store(uids, change, Optional.empty());
         } catch (MailException refusal) {
-            if (refusal.error() == MailError.CORRUPTION
-                    || refusal.error() == MailError.LIMIT
-                    || refusal.error() == MailError.PERMISSION_DENIED
-                    || refusal.error() == MailError.UNAVAILABLE) {
-                return UidSet.EMPTY;
-            }
-            throw refusal;
+            refusal.rethrowUnless(
+                    MailError.CORRUPTION,
+                    MailError.LIMIT,
+                    MailError.PERMISSION_DENIED,
+                    MailError.UNAVAILABLE);
+            return UidSet.EMPTY;
         }
         if (!stored.changed().isEmpty()) {
             selected.view()

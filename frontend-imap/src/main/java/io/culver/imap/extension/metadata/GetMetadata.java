@@ -119,10 +119,7 @@ final class GetMetadata implements Command.Authenticated<GetMetadata.Request> {
                     longest = Math.max(longest, send(Optional.of(it.name()), request, state, out));
                 }
             } catch (MailException failure) {
-                if (failure.error() != MailError.NO_SUCH_MAILBOX
-                        && failure.error() != MailError.PERMISSION_DENIED) {
-                    throw failure;
-                }
+                failure.rethrowUnless(MailError.NO_SUCH_MAILBOX, MailError.PERMISSION_DENIED);
             }
         }
         return longest;

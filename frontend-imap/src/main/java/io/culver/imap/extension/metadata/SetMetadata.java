@@ -85,9 +85,7 @@ final class SetMetadata implements Command.Authenticated<SetMetadata.Request> {
         try {
             state.account().setMetadata(request.mailbox(), request.values());
         } catch (MailException refusal) {
-            if (refusal.error() != MailError.LIMIT) {
-                throw refusal;
-            }
+            refusal.rethrowUnless(MailError.LIMIT);
             return Reply.no(code -> code.atom("METADATA TOOMANY"), "Too many annotations");
         }
         return Reply.ok("SETMETADATA completed");

@@ -51,9 +51,7 @@ record SearchScope(List<ListedMailbox> mailboxes, State.LoggedIn state) {
                 state.session().messageLimit().checkCommand(messages);
                 found.add(MailboxMatches.search(mailbox, criteria, state));
             } catch (MailException refusal) {
-                if (refusal.error() != MailError.NO_SUCH_MAILBOX) {
-                    throw refusal;
-                }
+                refusal.rethrowUnless(MailError.NO_SUCH_MAILBOX);
             }
             progress.at(i + 1, mailboxes.size());
         }

@@ -147,10 +147,8 @@ final class ActiveNotifications implements NotificationPolicy {
         try {
             return Optional.of(account.news(announced, upTo)).filter(news -> !news.isWhole());
         } catch (MailException refusal) {
-            if (refusal.error() == MailError.CANNOT) {
-                return Optional.empty();
-            }
-            throw refusal;
+            refusal.rethrowUnless(MailError.CANNOT);
+            return Optional.empty();
         }
     }
 }

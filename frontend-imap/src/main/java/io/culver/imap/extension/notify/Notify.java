@@ -77,10 +77,8 @@ final class Notify implements Command.Authenticated<Notify.Request> {
         try {
             now = state.account().news(ModSeq.ZERO, ModSeq.ZERO);
         } catch (MailException refusal) {
-            if (refusal.error() == MailError.CANNOT) {
-                return Reply.no(Code.NOTIFICATIONOVERFLOW, "Notifications are unavailable");
-            }
-            throw refusal;
+            refusal.rethrowUnless(MailError.CANNOT);
+            return Reply.no(Code.NOTIFICATIONOVERFLOW, "Notifications are unavailable");
         }
         RequestedEvents events = request.events().get();
         if (request.sendsStatus()) {

@@ -35,10 +35,8 @@ final class GetQuota implements Command.Authenticated<GetQuota.Request> {
             out.send(new QuotaResponse(request.root(), quota));
             return Reply.ok("GETQUOTA completed");
         } catch (MailException refusal) {
-            if (refusal.error() == MailError.NO_SUCH_ACCOUNT) {
-                return Reply.no(Code.NONEXISTENT, "No such quota root");
-            }
-            throw refusal;
+            refusal.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
+            return Reply.no(Code.NONEXISTENT, "No such quota root");
         }
     }
 }

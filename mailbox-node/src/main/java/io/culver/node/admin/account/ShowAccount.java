@@ -193,9 +193,7 @@ public record ShowAccount(
             if (mayBeClosed && e.error() == MailError.NO_SUCH_ACCOUNT) {
                 return new Mail(MailState.OPEN, Optional.empty(), false, false);
             }
-            if (e.error() != MailError.CORRUPTION) {
-                throw e;
-            }
+            e.rethrowUnless(MailError.CORRUPTION);
             return new Mail(MailState.DAMAGED, Optional.empty(), false, false);
         }
     }

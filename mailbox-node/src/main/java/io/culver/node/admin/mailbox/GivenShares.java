@@ -87,10 +87,7 @@ public record GivenShares(
             }
             return true;
         } catch (MailException failure) {
-            if (failure.error() != MailError.NO_SUCH_ACCOUNT
-                    && failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.NO_SUCH_ACCOUNT, MailError.CORRUPTION);
             return false;
         }
     }

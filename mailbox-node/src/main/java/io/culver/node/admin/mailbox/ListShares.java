@@ -126,9 +126,7 @@ public record ListShares(
         try {
             return new Permissions(on.topic().owners().owner(owner).currentOutline(), guest).list();
         } catch (MailException failure) {
-            if (failure.error() != MailError.NO_SUCH_ACCOUNT) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
             return List.of(); // its record is left over
         }
     }

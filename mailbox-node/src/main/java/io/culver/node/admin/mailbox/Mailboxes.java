@@ -76,9 +76,7 @@ final class Mailboxes {
         try {
             step.run();
         } catch (MailException refusal) {
-            if (refusal.error() != MailError.LIMIT) {
-                throw refusal;
-            }
+            refusal.rethrowUnless(MailError.LIMIT);
         }
     }
 }

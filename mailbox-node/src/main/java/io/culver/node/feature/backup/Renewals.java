@@ -182,9 +182,7 @@ public final class Renewals {
                             new Outcome(
                                     isCut.orElseThrow(), it.window().lastTime(), Optional.empty()));
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             return store.accountLog()
                     .head(account)
                     .filter(head::isStill)
@@ -269,9 +267,7 @@ public final class Renewals {
         try {
             return renew(account);
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             return leave(
                     account,
                     new RestoreMarks.Mark(restore.id(), 0, Optional.empty()),

@@ -58,9 +58,7 @@ public record StoreStart(Store store, Executor threads, Clock clock, RandomGener
         try {
             return marks.restore();
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             log.atWarn()
                     .setCause(failure)
                     .log(

@@ -67,9 +67,7 @@ record Releases(HoldStore store, StoredFiles files, StoreCopy copy) {
             return store.change(account, matter.id(), stored -> stored.flatMap(this::counted))
                     .isEmpty();
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             log.atWarn()
                     .addKeyValue("matter", matter.name())
                     .log("A legal hold is damaged, and cannot end; repeat 'hold add'");

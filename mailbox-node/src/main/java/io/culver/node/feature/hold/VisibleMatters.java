@@ -87,9 +87,7 @@ public record VisibleMatters(HoldStore store, AccountDirectory directory, Accoun
                     .map(it -> it.seenAt(store.clock().instant()))
                     .map(it -> new Custodian(id, known.orElse(it.login()), Optional.of(it)));
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             return Optional.of(
                     new Custodian(
                             id, known.orElse(new LoginName(id.toString())), Optional.empty()));

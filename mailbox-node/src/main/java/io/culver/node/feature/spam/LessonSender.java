@@ -89,10 +89,7 @@ final class LessonSender {
             }
             return false;
         } catch (MailException failure) {
-            if (failure.error() != MailError.NO_SUCH_MESSAGE
-                    && failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.NO_SUCH_MESSAGE, MailError.CORRUPTION);
             count(lesson, "unreadable");
             log.atWarn()
                     .addKeyValue("id", id(account, lesson))

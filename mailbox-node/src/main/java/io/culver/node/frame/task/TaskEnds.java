@@ -114,9 +114,7 @@ final class TaskEnds {
         try {
             return callers.byKey(caller).map(Caller::domains).orElse(Set.of());
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             return Set.of();
         }
     }

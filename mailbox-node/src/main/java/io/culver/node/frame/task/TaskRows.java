@@ -52,9 +52,7 @@ final class TaskRows {
         try {
             return use.get();
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             if (queue.replaceIfDamaged(QUEUE, () -> RebuiltQueue.from(this))) {
                 log.atWarn().log("Damaged queue of tasks was rebuilt from their records");
             }

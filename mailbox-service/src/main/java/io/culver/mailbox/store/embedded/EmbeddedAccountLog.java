@@ -215,10 +215,8 @@ final class EmbeddedAccountLog implements AccountLog {
             database.write(content);
             return true;
         } catch (MailException e) {
-            if (e.error() == MailError.OUTCOME_UNKNOWN) {
-                return false;
-            }
-            throw e;
+            e.rethrowUnless(MailError.OUTCOME_UNKNOWN);
+            return false;
         }
     }
 

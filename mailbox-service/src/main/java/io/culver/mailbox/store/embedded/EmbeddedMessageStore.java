@@ -166,10 +166,8 @@ final class EmbeddedMessageStore implements MessageStore {
         try {
             return database.get(ColumnFamily.META, key);
         } catch (MailException failure) {
-            if (failure.error() == MailError.CORRUPTION) {
-                return Optional.of(new byte[0]);
-            }
-            throw failure;
+            failure.rethrowUnless(MailError.CORRUPTION);
+            return Optional.of(new byte[0]);
         }
     }
 

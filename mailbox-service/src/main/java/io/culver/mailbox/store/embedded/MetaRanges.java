@@ -64,10 +64,8 @@ final class MetaRanges {
         try {
             return range(account, close, byKey).filter(it -> it.damaged().isEmpty());
         } catch (MailException failure) {
-            if (failure.error() == MailError.CORRUPTION) {
-                return Optional.empty();
-            }
-            throw failure;
+            failure.rethrowUnless(MailError.CORRUPTION);
+            return Optional.empty();
         }
     }
 

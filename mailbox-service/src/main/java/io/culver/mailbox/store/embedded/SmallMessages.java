@@ -100,10 +100,8 @@ final class SmallMessages {
         try {
             return database.get(ColumnFamily.CHUNK, key(account, id.value())).map(Octets::wrap);
         } catch (MailException failure) {
-            if (failure.error() == MailError.CORRUPTION) {
-                return Optional.of(Octets.EMPTY);
-            }
-            throw failure;
+            failure.rethrowUnless(MailError.CORRUPTION);
+            return Optional.of(Octets.EMPTY);
         }
     }
 

@@ -66,9 +66,7 @@ public final class KeyDeleter implements ContentDeleter {
             } catch (MailException failure) {
                 // Visits report a damaged label. It must not freeze the account, as a damaged log
                 // does.
-                if (failure.error() != MailError.CORRUPTION) {
-                    throw failure;
-                }
+                failure.rethrowUnless(MailError.CORRUPTION);
             }
         }
     }

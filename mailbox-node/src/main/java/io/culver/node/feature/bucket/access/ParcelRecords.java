@@ -151,9 +151,7 @@ public final class ParcelRecords {
                                     Optional.of(change.apply(it.orElse(Schedule.NEW)))
                                             .filter(next -> !next.equals(Schedule.NEW)));
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             setSchedule(account, change.apply(Schedule.NEW));
         }
     }

@@ -47,10 +47,7 @@ final class ChunkSource {
                     ? Optional.ofNullable(beginnings.get(content.blob().id()))
                     : Optional.of(blobs.get(account, content.email(), content.blob().id(), index));
         } catch (MailException failure) {
-            if (failure.error() != MailError.NO_SUCH_MESSAGE
-                    && failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.NO_SUCH_MESSAGE, MailError.CORRUPTION);
             return Optional.empty();
         }
     }

@@ -216,9 +216,7 @@ public final class Mover {
                 }
                 failure = Optional.of(e);
             } catch (MailException e) {
-                if (e.error() != MailError.CORRUPTION) {
-                    throw e;
-                }
+                e.rethrowUnless(MailError.CORRUPTION);
                 failure = Optional.of(e);
             }
         }

@@ -69,9 +69,7 @@ public final class ParcelBlobs implements BlobStore {
         try {
             return Optional.of(rows.get(blob, chunk));
         } catch (MailException failure) {
-            if (failure.error() != MailError.NO_SUCH_MESSAGE) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.NO_SUCH_MESSAGE);
             return Optional.empty();
         }
     }

@@ -96,10 +96,7 @@ record WholeMetas(KnownLabels labels, ParcelReader reader, BlobStore blobs) {
         try {
             return read.get();
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION
-                    && failure.error() != MailError.NO_SUCH_MESSAGE) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION, MailError.NO_SUCH_MESSAGE);
             return Optional.empty();
         }
     }

@@ -162,9 +162,7 @@ record AccountScan(
                     .filter(it -> isApproved(it.first(), it.last().plus(Duration.ofDays(1))))
                     .forEach(it -> lines.add(line(it)));
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             addGap(Gap.Reason.LOGINS_DAMAGED);
             return;
         }

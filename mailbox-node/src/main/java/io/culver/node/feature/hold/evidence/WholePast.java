@@ -115,9 +115,7 @@ final class WholePast {
         try {
             return Optional.of(read.get());
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             isDamaged = true;
             return Optional.empty();
         }

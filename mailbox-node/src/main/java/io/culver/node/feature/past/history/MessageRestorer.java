@@ -89,9 +89,7 @@ final class MessageRestorer {
                 execute(new Request.CreateMailbox(mailbox, use));
             }
         } catch (MailException refusal) {
-            if (refusal.error() != MailError.ALREADY_EXISTS) {
-                throw refusal;
-            }
+            refusal.rethrowUnless(MailError.ALREADY_EXISTS);
         }
     }
 

@@ -43,9 +43,7 @@ public final class UploadMoves implements MailVisitor {
         try {
             var _ = owner.replay(Optional.of(time.minus(PastLimits.LOSS_PAUSE)), moves);
         } catch (MailException failure) {
-            if (failure.error() != MailError.CANNOT) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CANNOT);
             var _ = owner.replay(Optional.empty(), moves); // the past begins later
         }
         return moves;

@@ -156,9 +156,7 @@ public final class ReinitWalk {
         } catch (LinkFailure failure) {
             throw new MailException(MailError.CANNOT, String.valueOf(failure.getMessage()));
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             return false; // this copy may be the only sound one
         }
         return there.record().isPresent()

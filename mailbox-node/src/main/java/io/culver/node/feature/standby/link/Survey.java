@@ -51,9 +51,7 @@ public record Survey(List<Found> found, Instant heard) {
                         Optional.empty(),
                         Optional.empty());
             } catch (MailException failure) {
-                if (failure.error() != MailError.CORRUPTION) {
-                    throw failure;
-                }
+                failure.rethrowUnless(MailError.CORRUPTION);
                 return new Found(
                         key,
                         Optional.empty(),

@@ -82,10 +82,7 @@ public record ShippedContents(MessageStore metas, BlobStore blobs) {
         try {
             return Optional.of(read.get());
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION
-                    && failure.error() != MailError.NO_SUCH_MESSAGE) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION, MailError.NO_SUCH_MESSAGE);
             return Optional.empty();
         }
     }

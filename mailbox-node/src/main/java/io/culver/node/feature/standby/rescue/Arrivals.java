@@ -76,10 +76,7 @@ final class Arrivals {
             byDigest.merge(digest.finish(), message.count, Integer::sum);
         } catch (MailException failure) {
             // A damaged message stands for nothing.
-            if (failure.error() != MailError.CORRUPTION
-                    && failure.error() != MailError.NO_SUCH_MESSAGE) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION, MailError.NO_SUCH_MESSAGE);
         }
     }
 }

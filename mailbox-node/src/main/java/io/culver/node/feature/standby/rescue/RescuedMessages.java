@@ -178,9 +178,7 @@ final class RescuedMessages {
         try {
             var _ = commit.addRescued(new Request.AppendMessages(target, List.of(message)));
         } catch (MailException refusal) {
-            if (refusal.error() != MailError.LIMIT) {
-                throw refusal;
-            }
+            refusal.rethrowUnless(MailError.LIMIT);
             // The keywords of both sites together can be too many.
             Flags plain = Flags.copyOf(message.flags().stream().filter(Flag::isSystem).toList());
             var _ =

@@ -131,9 +131,7 @@ public record SiteRecords(
                                     .orElse(Octets.EMPTY),
                             false);
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             return new Primary.Summary(
                     key,
                     Octets.wrap(

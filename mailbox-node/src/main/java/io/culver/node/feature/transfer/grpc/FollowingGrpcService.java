@@ -132,9 +132,7 @@ public final class FollowingGrpcService extends FollowingGrpc.FollowingImplBase 
             try {
                 return Optional.of(identifiers.find(owner, name));
             } catch (MailException refusal) {
-                if (refusal.error() != MailError.CANNOT) {
-                    throw refusal;
-                }
+                refusal.rethrowUnless(MailError.CANNOT);
                 return Optional.empty();
             }
         }

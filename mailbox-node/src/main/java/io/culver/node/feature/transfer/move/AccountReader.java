@@ -287,9 +287,7 @@ public final class AccountReader {
             readEntries(account, head, out);
             return Optional.empty();
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             return Optional.of(failure);
         }
     }
@@ -299,9 +297,7 @@ public final class AccountReader {
         try {
             return Optional.of(store.snapshots().get(account, id));
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.CORRUPTION);
             return Optional.empty();
         }
     }

@@ -153,10 +153,7 @@ public final class AccountWriter implements Arrival {
         try {
             return Optional.of(owners.wholeState(id).readAny().state().counters());
         } catch (MailException failure) {
-            if (failure.error() != MailError.NO_SUCH_ACCOUNT
-                    && failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.NO_SUCH_ACCOUNT, MailError.CORRUPTION);
             return Optional.empty();
         }
     }

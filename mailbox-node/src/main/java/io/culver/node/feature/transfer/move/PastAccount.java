@@ -39,9 +39,7 @@ public record PastAccount(DirectoryEntry entry, AccountState state) {
                     return new PastAccount(it, state);
                 }
             } catch (MailException failure) {
-                if (failure.error() != MailError.CANNOT) {
-                    throw failure;
-                }
+                failure.rethrowUnless(MailError.CANNOT);
                 refusal = failure;
             }
         }

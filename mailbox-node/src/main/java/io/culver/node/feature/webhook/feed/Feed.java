@@ -295,9 +295,7 @@ final class Feed {
                 positions.confirm(account, row.get(), receipt.position(), order == 0);
             }
         } catch (MailException failure) {
-            if (failure.error() != MailError.NO_SUCH_ACCOUNT) {
-                throw failure;
-            }
+            failure.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
             positions.forget(account, row.orElseThrow());
         }
         return true;
