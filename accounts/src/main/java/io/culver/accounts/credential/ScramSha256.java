@@ -6,18 +6,14 @@ import io.culver.accounts.access.ExtraCredential.ScramKeys;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.model.Sha256;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.text.Normalizer;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.PKCS5S2ParametersGenerator;
 import org.bouncycastle.crypto.params.KeyParameter;
 
 /** The server's side of SCRAM-SHA-256. RFC 5802 §3, RFC 7677 §3 */
 public final class ScramSha256 {
-    private static final String HMAC = "HmacSHA256";
     private static final int OCTETS = 32;
 
     private ScramSha256() {}
@@ -72,13 +68,7 @@ public final class ScramSha256 {
     }
 
     public static Octets hmac(byte[] key, String text) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(key, HMAC));
-            return Octets.wrap(mac.doFinal(text.getBytes(UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has HMAC-SHA-256", e);
-        }
+        return Octets.wrap(Sha256.hmac(key).doFinal(text.getBytes(UTF_8)));
     }
 
     public static Octets hash(Octets octets) {

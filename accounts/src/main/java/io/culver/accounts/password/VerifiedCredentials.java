@@ -7,13 +7,12 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.HeapShare;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
+import io.culver.model.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Caches credentials that were verified recently, so that a client that reconnects costs no
@@ -21,7 +20,6 @@ import javax.crypto.spec.SecretKeySpec;
  * the same at all nodes, valid for one user only, and no longer once the password is changed.
  */
 public final class VerifiedCredentials {
-    private static final String ALGORITHM = "HmacSHA256";
     private static final int HEAP_PERCENT = 3;
     private static final int ENTRY_OCTETS = 200;
 
@@ -48,15 +46,9 @@ public final class VerifiedCredentials {
 
     /** The cache key of a credential. A separator keeps the parts distinct. */
     public static Octets keyOf(DirectoryEntry entry, Secret password) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            byte[] key = entry.hash().phc().getBytes(StandardCharsets.US_ASCII);
-            mac.init(new SecretKeySpec(key, ALGORITHM));
-            mac.update(entry.login().value().getBytes(StandardCharsets.UTF_8));
-            mac.update((byte) 0);
-            return Octets.wrap(mac.doFinal(password.reveal()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has HmacSHA256", e);
-        }
+        Mac mac = Sha256.hmac(entry.hash().phc().getBytes(StandardCharsets.US_ASCII));
+        mac.update(entry.login().value().getBytes(StandardCharsets.UTF_8));
+        mac.update((byte) 0);
+        return Octets.wrap(mac.doFinal(password.reveal()));
     }
 }

@@ -1,6 +1,7 @@
 package io.culver.accounts.session;
 
 import io.culver.model.Octets;
+import io.culver.model.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -18,7 +19,6 @@ import javax.crypto.spec.SecretKeySpec;
 public final class Reminders {
     private static final int UUID_OCTETS = 16;
     private static final int WRAPPED_OCTETS = 40;
-    private static final String DERIVATION = "HmacSHA256";
     private static final byte[] PURPOSE = "reminder".getBytes(StandardCharsets.US_ASCII);
 
     private final GrantKeys keys;
@@ -65,8 +65,7 @@ public final class Reminders {
     }
 
     private static Cipher cipher(int mode, GrantKeys.Pair key) throws GeneralSecurityException {
-        Mac derivation = Mac.getInstance(DERIVATION);
-        derivation.init(new SecretKeySpec(key.privateKey().orElseThrow().getEncoded(), DERIVATION));
+        Mac derivation = Sha256.hmac(key.privateKey().orElseThrow().getEncoded());
         Cipher cipher = Cipher.getInstance("AES/KW/NoPadding");
         cipher.init(mode, new SecretKeySpec(derivation.doFinal(PURPOSE), "AES"));
         return cipher;

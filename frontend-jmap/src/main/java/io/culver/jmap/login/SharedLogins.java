@@ -10,9 +10,9 @@ import io.culver.mime.Charsets;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
+import io.culver.model.Sha256;
 import io.culver.model.login.ProgramName;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -25,7 +25,6 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Checks the credential of each request. A known one costs no call, and failures are not
@@ -37,12 +36,10 @@ public final class SharedLogins implements AutoCloseable {
     /** Marks a name and a password in a bearer token, for clients that cannot send Basic. */
     private static final String PASSWORD_TOKEN = "culver.";
 
-    private static final String HMAC = "HmacSHA256";
-
     private final HttpLogins logins;
     private final Clock clock;
     private final RandomGenerator random;
-    private final SecretKeySpec key;
+    private final byte[] key;
     private final Map<String, SharedLogin> open = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
@@ -57,7 +54,7 @@ public final class SharedLogins implements AutoCloseable {
         this.random = random;
         byte[] secret = new byte[32];
         random.nextBytes(secret);
-        key = new SecretKeySpec(secret, HMAC);
+        key = secret;
         var _ =
                 timer.scheduleWithFixedDelay(
                         () ->
@@ -157,14 +154,8 @@ public final class SharedLogins implements AutoCloseable {
     }
 
     private String digest(String credential) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(key);
-            return HexFormat.of()
-                    .formatHex(mac.doFinal(credential.getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + HMAC, e);
-        }
+        Mac mac = Sha256.hmac(key);
+        return HexFormat.of().formatHex(mac.doFinal(credential.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.culver.storage.codec;
 
 import io.culver.model.Octets;
+import io.culver.model.Sha256;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -8,7 +9,6 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -41,13 +41,7 @@ public final class SealingKey {
 
     /** A key that only those know who have both this key and the seed. RFC 2104 */
     public SealingKey derive(byte[] seed) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key.getEncoded(), "HmacSHA256"));
-            return new SealingKey(mac.doFinal(seed));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has HMAC-SHA-256", e);
-        }
+        return new SealingKey(Sha256.hmac(key.getEncoded()).doFinal(seed));
     }
 
     /**

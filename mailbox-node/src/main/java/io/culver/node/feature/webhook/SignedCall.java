@@ -1,9 +1,9 @@
 package io.culver.node.feature.webhook;
 
 import io.culver.model.Secret;
+import io.culver.model.Sha256;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
@@ -12,12 +12,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** The headers and the body of a call, by the specification Standard Webhooks 1.0.0. */
 public record SignedCall(Map<String, String> headers, String body) {
-    private static final String ALGORITHM = "HmacSHA256";
-
     /**
      * The body.
      *
@@ -79,13 +76,8 @@ public record SignedCall(Map<String, String> headers, String body) {
     }
 
     private static String signature(Secret key, String content) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(key.reveal(), ALGORITHM));
-            return Base64.getEncoder()
-                    .encodeToString(mac.doFinal(content.getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every JDK has " + ALGORITHM, impossible);
-        }
+        Mac mac = Sha256.hmac(key.reveal());
+        return Base64.getEncoder()
+                .encodeToString(mac.doFinal(content.getBytes(StandardCharsets.UTF_8)));
     }
 }
