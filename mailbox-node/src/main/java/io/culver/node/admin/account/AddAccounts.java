@@ -67,7 +67,7 @@ public record AddAccounts(
                         text =
                                 "Changes nothing: counts the accounts of the file, and names each wrong line.")
                 boolean preview)
-        implements Warns, Operation<AccountTopic, AddAccounts.Added>, AsksForPassword {
+        implements Warns, Operation.WithProgress<AccountTopic, AddAccounts.Added>, AsksForPassword {
 
     public AddAccounts {
         Selection.check(
@@ -150,11 +150,6 @@ public record AddAccounts(
     @Override
     public boolean isTask() {
         return from.isPresent();
-    }
-
-    @Override
-    public Added run(Call<AccountTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

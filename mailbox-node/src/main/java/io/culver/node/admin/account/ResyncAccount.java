@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 public record ResyncAccount(
         @Argument(label = "NAME", text = "The account's login name.") Optional<LoginName> account,
         @Argument(option = "--all", text = "All accounts.") boolean all)
-        implements Operation<AccountTopic, ResyncAccount.Resynced> {
+        implements Operation.WithProgress<AccountTopic, ResyncAccount.Resynced> {
 
     /** The skipped accounts that a result names. */
     static final int NAMED = 20;
@@ -62,11 +62,6 @@ public record ResyncAccount(
     @Override
     public boolean isTask() {
         return all;
-    }
-
-    @Override
-    public Resynced run(Call<AccountTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

@@ -54,7 +54,9 @@ public record SetPassword(
                                 "Removes the password. The user can log in by LDAP or by an access token.")
                 boolean none,
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
-        implements Warns, Operation<PasswordTopic, SetPassword.Changed>, AsksForPassword {
+        implements Warns,
+                Operation.WithProgress<PasswordTopic, SetPassword.Changed>,
+                AsksForPassword {
 
     public SetPassword {
         Selection.check(
@@ -123,11 +125,6 @@ public record SetPassword(
     @Override
     public boolean isTask() {
         return from.isPresent();
-    }
-
-    @Override
-    public Changed run(Call<PasswordTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

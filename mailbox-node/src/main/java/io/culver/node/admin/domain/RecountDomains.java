@@ -22,7 +22,7 @@ import java.util.function.Consumer;
         })
 public record RecountDomains(
         @Argument(label = "DOMAIN", text = "Only this domain.") Optional<DomainName> domain)
-        implements Operation<DomainTopic, RecountDomains.Recounted> {
+        implements Operation.WithProgress<DomainTopic, RecountDomains.Recounted> {
     /**
      * The outcome.
      *
@@ -34,11 +34,6 @@ public record RecountDomains(
     public Audit audit() {
         Audit audit = Audit.of("recount-domains");
         return domain.map(audit::withDomain).orElse(audit);
-    }
-
-    @Override
-    public Recounted run(Call<DomainTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

@@ -29,16 +29,11 @@ import java.util.function.Consumer;
 public record StreamSessions(
         @Argument(label = "NAME", text = "Only the sessions of this account.")
                 Optional<LoginName> account)
-        implements Operation<LoginTopic, ListSessions.Listed> {
+        implements Operation.WithProgress<LoginTopic, ListSessions.Listed> {
 
     @Override
     public Audit audit() {
         return new ListSessions(account, Optional.empty(), Optional.empty()).audit();
-    }
-
-    @Override
-    public ListSessions.Listed run(Call<LoginTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

@@ -43,7 +43,7 @@ import java.util.stream.LongStream;
 public record ListRestoredFolders(
         @Argument(label = "NAME", text = ChosenAccounts.NAME) Optional<LoginName> account,
         @Argument(option = "--all", text = ChosenAccounts.ALL) boolean all)
-        implements Operation<UpkeepTopic, Verified> {
+        implements Operation.WithProgress<UpkeepTopic, Verified> {
     public ListRestoredFolders {
         var _ = new ChosenAccounts(account, all);
     }
@@ -51,11 +51,6 @@ public record ListRestoredFolders(
     @Override
     public Audit audit() {
         return new ChosenAccounts(account, all).audit("verify-account");
-    }
-
-    @Override
-    public Verified run(Call<UpkeepTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 public record RebuildIndexes(
         @Argument(label = "NAME", text = ChosenAccounts.NAME) Optional<LoginName> account,
         @Argument(option = "--all", text = ChosenAccounts.ALL) boolean all)
-        implements Operation<UpkeepTopic, Handled> {
+        implements Operation.WithProgress<UpkeepTopic, Handled> {
 
     public RebuildIndexes {
         var _ = new ChosenAccounts(account, all);
@@ -34,11 +34,6 @@ public record RebuildIndexes(
     @Override
     public Audit audit() {
         return new ChosenAccounts(account, all).audit("rebuild-index");
-    }
-
-    @Override
-    public Handled run(Call<UpkeepTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

@@ -34,7 +34,7 @@ public record VerifyAccounts(
                         option = "--content",
                         text = "Also reads the content of every message and checks its SHA-256.")
                 boolean content)
-        implements Operation<UpkeepTopic, Verified> {
+        implements Operation.WithProgress<UpkeepTopic, Verified> {
 
     public VerifyAccounts {
         var _ = new ChosenAccounts(account, all);
@@ -43,11 +43,6 @@ public record VerifyAccounts(
     @Override
     public Audit audit() {
         return new ChosenAccounts(account, all).audit("verify-account");
-    }
-
-    @Override
-    public Verified run(Call<UpkeepTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 public record VerifyIndexes(
         @Argument(label = "NAME", text = ChosenAccounts.NAME) Optional<LoginName> account,
         @Argument(option = "--all", text = ChosenAccounts.ALL) boolean all)
-        implements Operation<UpkeepTopic, Verified> {
+        implements Operation.WithProgress<UpkeepTopic, Verified> {
 
     public VerifyIndexes {
         var _ = new ChosenAccounts(account, all);
@@ -37,11 +37,6 @@ public record VerifyIndexes(
     @Override
     public Audit audit() {
         return new ChosenAccounts(account, all).audit("verify-index");
-    }
-
-    @Override
-    public Verified run(Call<UpkeepTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

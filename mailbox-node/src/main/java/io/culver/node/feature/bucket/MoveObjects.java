@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 public record MoveObjects(
         @Argument(label = "NAME", text = "Login names of accounts (default: all).")
                 List<LoginName> accounts)
-        implements Operation<BucketTopic, MoveObjects.Moved> {
+        implements Operation.WithProgress<BucketTopic, MoveObjects.Moved> {
     /**
      * Numbers of messages.
      *
@@ -52,11 +52,6 @@ public record MoveObjects(
         return accounts.size() == 1
                 ? Audit.of("move-objects").withAccount(accounts.getFirst())
                 : Audit.of("move-objects");
-    }
-
-    @Override
-    public Moved run(Call<BucketTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

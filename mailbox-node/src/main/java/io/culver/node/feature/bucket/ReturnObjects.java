@@ -23,7 +23,8 @@ import java.util.function.Consumer;
             "Brings all mail back from the bucket into the store, which needs room for it.",
             "Afterwards no bucket is needed, and earlier versions start again. Nothing moves until 'culver objects move'."
         })
-public record ReturnObjects() implements Operation<BucketTopic, ReturnObjects.Returned> {
+public record ReturnObjects()
+        implements Operation.WithProgress<BucketTopic, ReturnObjects.Returned> {
     /**
      * Numbers of messages.
      *
@@ -32,11 +33,6 @@ public record ReturnObjects() implements Operation<BucketTopic, ReturnObjects.Re
      */
     public record Returned(
             long returned, long skipped, Optional<Instant> waitsUntil, boolean ended) {}
-
-    @Override
-    public Returned run(Call<BucketTopic> on) {
-        return run(on, _ -> {});
-    }
 
     @Override
     public Returned run(Call<BucketTopic> on, Consumer<Returned> progress) {

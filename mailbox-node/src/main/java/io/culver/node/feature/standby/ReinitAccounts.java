@@ -53,7 +53,7 @@ public record ReinitAccounts(
                 Optional<String> keep,
         @Argument(option = "--discard", text = "Keeps nothing. Not for accounts under legal hold.")
                 boolean discard)
-        implements Operation<StandbyTopic, ReinitAccounts.Progress> {
+        implements Operation.WithProgress<StandbyTopic, ReinitAccounts.Progress> {
     public ReinitAccounts {
         if (account.isPresent() == all) {
             throw new WrongUsage("Give either a NAME or --all");
@@ -65,11 +65,6 @@ public record ReinitAccounts(
 
     /** The progress, and the result. */
     public record Progress(boolean done, long accounts) {}
-
-    @Override
-    public ReinitAccounts.Progress run(Call<StandbyTopic> on) {
-        return run(on, _ -> {});
-    }
 
     @Override
     public ReinitAccounts.Progress run(

@@ -56,7 +56,7 @@ public record RescueSite(
                         text =
                                 "Writes those commands to this file. Not for a task, which has them as its file.")
                 Optional<String> commands)
-        implements Operation<StandbyTopic, RescueSite.Progress> {
+        implements Operation.WithProgress<StandbyTopic, RescueSite.Progress> {
 
     public RescueSite {
         from.ifPresent(OtherSite::requireAddress);
@@ -93,11 +93,6 @@ public record RescueSite(
                     MailError.INVALID,
                     "arguments.commands: a task has the commands as its file: see 'culver task download'");
         }
-    }
-
-    @Override
-    public RescueSite.Progress run(Call<StandbyTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

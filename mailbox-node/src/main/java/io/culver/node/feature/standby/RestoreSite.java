@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 public record RestoreSite(
         @Argument(option = "--at", label = "TIME", text = "The time whose mail is restored.")
                 Instant at)
-        implements Operation<StandbyTopic, RestoreSite.Progress> {
+        implements Operation.WithProgress<StandbyTopic, RestoreSite.Progress> {
     /**
      * The progress, and the result.
      *
@@ -51,11 +51,6 @@ public record RestoreSite(
             List<String> firstFailures,
             long acting,
             List<LoginName> firstActing) {}
-
-    @Override
-    public RestoreSite.Progress run(Call<StandbyTopic> on) {
-        return run(on, _ -> {});
-    }
 
     @Override
     public RestoreSite.Progress run(

@@ -53,7 +53,7 @@ public record ExportMail(
                         option = "--format",
                         text = "The format of the files in the archive (default: maildir).")
                 Optional<ExportFormat> format)
-        implements Operation<TransferTopic, ExportMail.Exported> {
+        implements Operation.WithProgress<TransferTopic, ExportMail.Exported> {
 
     /** Progress is reported after this many messages. */
     private static final int STEP = 20;
@@ -76,11 +76,6 @@ public record ExportMail(
         public Share share() {
             return new Share(messages, total);
         }
-    }
-
-    @Override
-    public Exported run(Call<TransferTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

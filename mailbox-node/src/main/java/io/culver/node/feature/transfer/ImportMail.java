@@ -94,7 +94,7 @@ public record ImportMail(
                         text =
                                 "Uses no TLS with imap://. Password and mail can be read on the network.")
                 boolean insecurePlaintext)
-        implements Operation<TransferTopic, Imported> {
+        implements Operation.WithProgress<TransferTopic, Imported> {
 
     public ImportMail {
         if (file.isPresent() == from.isPresent()) {
@@ -192,11 +192,6 @@ public record ImportMail(
     @Override
     public boolean deletesForGood() {
         return keepUids;
-    }
-
-    @Override
-    public Imported run(Call<TransferTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

@@ -61,7 +61,7 @@ public record MoveAccounts(
         @Argument(option = "--replace", text = AccountMoves.Terms.REPLACE) boolean replace,
         @Argument(option = "--keep-rights", text = AccountMoves.Terms.KEEP_RIGHTS)
                 boolean keepRights)
-        implements Operation<TransferTopic, Handled> {
+        implements Operation.WithProgress<TransferTopic, Handled> {
 
     /** The last line of a move of all accounts. */
     public static final String LEFT_BEHIND =
@@ -97,11 +97,6 @@ public record MoveAccounts(
     @Override
     public Audit audit() {
         return new ChosenAccounts(account, all).audit(cancel ? "release-account" : "move-account");
-    }
-
-    @Override
-    public Handled run(Call<TransferTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

@@ -47,7 +47,7 @@ public record OpenAccounts(
                         label = "N",
                         text = "How many accounts are checked at the same time (default: 4).")
                 Optional<Integer> atOnce)
-        implements Operation<TransferTopic, Opened> {
+        implements Operation.WithProgress<TransferTopic, Opened> {
 
     private static final int AT_ONCE = 4;
 
@@ -71,11 +71,6 @@ public record OpenAccounts(
         return accounts.size() == 1
                 ? Audit.of("open-account").withAccount(accounts.getFirst())
                 : Audit.of("open-account");
-    }
-
-    @Override
-    public Opened run(Call<TransferTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

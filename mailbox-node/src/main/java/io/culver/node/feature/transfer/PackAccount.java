@@ -34,18 +34,13 @@ import java.util.function.LongConsumer;
             "Users can go on working. The file has their mail and passwords."
         })
 public record PackAccount(@Argument(label = "NAME", text = ChosenAccounts.NAME) LoginName account)
-        implements Operation<TransferTopic, PackAccount.Packed> {
+        implements Operation.WithProgress<TransferTopic, PackAccount.Packed> {
     /** The progress, and with the file the result. */
     public record Packed(long messages, Optional<StoredFile> file) {}
 
     @Override
     public boolean carriesHolds() {
         return true;
-    }
-
-    @Override
-    public Packed run(Call<TransferTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

@@ -37,7 +37,7 @@ public record UnpackAccount(
         @Argument(option = "--replace", text = AccountMoves.Terms.REPLACE) boolean replace,
         @Argument(option = "--keep-rights", text = AccountMoves.Terms.KEEP_RIGHTS)
                 boolean keepRights)
-        implements Operation<TransferTopic, UnpackAccount.Unpacked> {
+        implements Operation.WithProgress<TransferTopic, UnpackAccount.Unpacked> {
     /** The progress and the result, which names what was dropped. */
     public record Unpacked(LoginName account, long messages, List<String> dropped) {}
 
@@ -52,11 +52,6 @@ public record UnpackAccount(
     @Override
     public boolean carriesHolds() {
         return true;
-    }
-
-    @Override
-    public Unpacked run(Call<TransferTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override

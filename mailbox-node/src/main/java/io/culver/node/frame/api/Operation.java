@@ -88,6 +88,17 @@ public interface Operation<T extends Topic, R extends Record> {
     /** Shows the result, in the process of the command. */
     void print(R result, Output out);
 
+    /** An operation whose work is in the method that reports progress. */
+    interface WithProgress<T extends Topic, R extends Record> extends Operation<T, R> {
+        @Override
+        R run(Call<T> on, Consumer<R> progress);
+
+        @Override
+        default R run(Call<T> on) {
+            return run(on, _ -> {});
+        }
+    }
+
     /** The result of an operation that only succeeds or fails. */
     record Done() {}
 }

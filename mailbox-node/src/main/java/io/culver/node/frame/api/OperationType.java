@@ -26,7 +26,9 @@ public record OperationType(Class<? extends Operation<?, ?>> record) {
 
     private static Stream<Class<?>> declaredResults(Type type) {
         return switch (type) {
-            case ParameterizedType it when it.getRawType().equals(Operation.class) ->
+            case ParameterizedType it
+                    when List.of(Operation.class, Operation.WithProgress.class)
+                            .contains(it.getRawType()) ->
                     Stream.of((Class<?>) it.getActualTypeArguments()[1]);
             case Class<?> it ->
                     Stream.of(it.getGenericInterfaces()).flatMap(OperationType::declaredResults);

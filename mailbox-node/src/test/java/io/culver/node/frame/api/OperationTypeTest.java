@@ -77,9 +77,9 @@ class OperationTypeTest {
 
     @ParameterizedTest
     @FieldSource(ALL)
-    void canBeSentWithItsResult(OperationType type) throws NoSuchMethodException {
+    void canBeSentWithItsResult(OperationType type) {
         assertSendable(type.record());
-        assertSendable(type.record().getMethod("run", Call.class).getReturnType());
+        assertSendable(type.result());
     }
 
     private static void assertSendable(Class<?> type) {

@@ -23,7 +23,7 @@ public record Count(
         @Argument(text = "How far.") long total,
         @Argument(text = "A secret.") Optional<Secret> password,
         @Argument(text = "A file.") Optional<StoredFile> file)
-        implements Operation<TaskNode.Counting, Count.Counted> {
+        implements Operation.WithProgress<TaskNode.Counting, Count.Counted> {
 
     /** With what not every caller may see. */
     public record Counted(
@@ -39,11 +39,6 @@ public record Count(
     @Override
     public Audit audit() {
         return Audit.of("count");
-    }
-
-    @Override
-    public Counted run(Call<TaskNode.Counting> on) {
-        return run(on, _ -> {});
     }
 
     @Override

@@ -43,7 +43,7 @@ public record SearchHold(
         @Argument(option = "--text", label = "TEXT", text = QueryHelp.TEXT) List<String> text,
         @Argument(option = "--with-documents", text = QueryHelp.WITH_DOCUMENTS)
                 boolean withDocuments)
-        implements Operation<EvidenceTopic, Findings> {
+        implements Operation.WithProgress<EvidenceTopic, Findings> {
 
     public static SearchHold of(MatterName matter, Query it) {
         return new SearchHold(
@@ -78,11 +78,6 @@ public record SearchHold(
     @Override
     public void checkEarly(Call<EvidenceTopic> on) {
         on.topic().check(on, matter, Purpose.SEARCH, query());
-    }
-
-    @Override
-    public Findings run(Call<EvidenceTopic> on) {
-        return run(on, _ -> {});
     }
 
     @Override
