@@ -160,7 +160,7 @@ class ArchiveIT {
             hangUp(process);
             var server = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
             try (ImapClient client = ImapClient.connectTlsTrustingAll(server)) {
-                var _ = client.read();
+                client.read();
                 client.login("demo", "secret").orThrow();
                 assertTrue(
                         Files.readString(Path.of("/proc/" + process.pid() + "/maps"))

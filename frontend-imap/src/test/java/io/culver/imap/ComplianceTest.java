@@ -113,7 +113,7 @@ class ComplianceTest {
         static Offers of(Path folder) throws Exception {
             try (var host = new CulverHost(Optional.of(ScratchCertificate.in(folder)));
                     ImapClient client = host.connect()) {
-                var _ = client.read();
+                client.read();
                 host.newAccount();
                 List<String> plain = capabilities(client);
                 client.startTlsTrustingAll();

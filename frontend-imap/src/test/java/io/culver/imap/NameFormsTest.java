@@ -69,7 +69,7 @@ class NameFormsTest {
     private ImapClient connect(CulverHost host) {
         ImapClient client = host.connect();
         clients.add(client);
-        var _ = client.read();
+        client.read();
         return client;
     }
 

@@ -242,14 +242,13 @@ final class DeliveryHost implements AutoCloseable {
                 .directory()
                 .add(new DirectoryEntry(new LoginName(login), account, PasswordHash.NONE));
         for (String mailbox : mailboxes) {
-            var _ =
-                    mailboxes()
-                            .create(
-                                    CreateRequest.newBuilder()
-                                            .setAccountId(IdCodec.encode(account))
-                                            .setOpId(IdCodec.encode(new OpId(UUID.randomUUID())))
-                                            .setName(mailbox)
-                                            .build());
+            mailboxes()
+                    .create(
+                            CreateRequest.newBuilder()
+                                    .setAccountId(IdCodec.encode(account))
+                                    .setOpId(IdCodec.encode(new OpId(UUID.randomUUID())))
+                                    .setName(mailbox)
+                                    .build());
         }
     }
 
@@ -275,14 +274,13 @@ final class DeliveryHost implements AutoCloseable {
     }
 
     void annotate(String login, Map<AnnotationName, Optional<Octets>> changes) {
-        var _ =
-                mailboxes()
-                        .setMetadata(
-                                SetMetadataRequest.newBuilder()
-                                        .setAccountId(id(login))
-                                        .setOpId(IdCodec.encode(new OpId(UUID.randomUUID())))
-                                        .addAllAnnotations(AnnotationCodec.encodeChanges(changes))
-                                        .build());
+        mailboxes()
+                .setMetadata(
+                        SetMetadataRequest.newBuilder()
+                                .setAccountId(id(login))
+                                .setOpId(IdCodec.encode(new OpId(UUID.randomUUID())))
+                                .addAllAnnotations(AnnotationCodec.encodeChanges(changes))
+                                .build());
     }
 
     /** Stores a script for all users, before the service has read them. */

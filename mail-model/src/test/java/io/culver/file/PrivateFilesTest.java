@@ -49,7 +49,7 @@ class PrivateFilesTest {
         PrivateFiles.write(inner.resolve("text"), "second");
         assertEquals("second", Files.readString(inner.resolve("text")));
         try (FileChannel file = PrivateFiles.open(inner.resolve("octets"))) {
-            var _ = file.write(ByteBuffer.wrap("third".getBytes(StandardCharsets.US_ASCII)));
+            file.write(ByteBuffer.wrap("third".getBytes(StandardCharsets.US_ASCII)));
         }
         assertEquals("third", Files.readString(inner.resolve("octets")));
         try (Stream<Path> files = Files.list(inner)) {

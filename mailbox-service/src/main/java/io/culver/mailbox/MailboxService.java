@@ -274,7 +274,7 @@ public final class MailboxService implements AutoCloseable {
         Consumer<Pass> work =
                 pass -> {
                     pass.nextAfter(RetentionLimits.SCRUB_RETRY); // if it fails
-                    var _ = Step.elsewhere(() -> scrub.runIfDue(node.clock().instant()));
+                    Step.elsewhere(() -> scrub.runIfDue(node.clock().instant()));
                     pass.nextAfter(RetentionLimits.SCRUB_CHECK);
                 };
         return Round.every(RetentionLimits.SCRUB_RETRY, "scrub", work);

@@ -1,5 +1,6 @@
 package io.culver.perf;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.perf.measure.AppendRate;
 import io.culver.perf.measure.BenchmarkMail;
 import io.culver.perf.measure.CommandRate;
@@ -160,7 +161,7 @@ final class CostsRun implements Measurements {
             Thread.sleep(AFTER_START);
             for (Row row : rows) {
                 QuietMachine.await();
-                var _ = run(row, culver, new Report()); // so that seconds 5 to 9 are measured
+                run(row, culver, new Report()); // so that seconds 5 to 9 are measured
                 measureRound(row, "new", servers);
             }
             save.run();
@@ -204,11 +205,12 @@ final class CostsRun implements Measurements {
         report.beginRound();
         report.appendToNames((row.hasSlowDisk ? SLOW_DISK : "") + ", " + state);
         for (MailServer server : order) {
-            var _ = run(row, server, report);
+            run(row, server, report);
             QuietMachine.await();
         }
     }
 
+    @CanIgnoreReturnValue
     private boolean run(Row row, MailServer server, Report into) throws InterruptedException {
         disks.forEach(it -> it.delay(row.hasSlowDisk ? SYNC : Duration.ZERO));
         return steps.attempt(

@@ -29,7 +29,7 @@ public final class TestServer {
     /** Adds an account to the server that runs in this directory. */
     public static void addAccount(Path data, String login, String password) {
         try (AdministrationClient client = AdministrationClient.open(data)) {
-            var _ = client.addAccount(new LoginName(login), Secret.of(password));
+            client.addAccount(new LoginName(login), Secret.of(password));
         }
     }
 }

@@ -337,7 +337,7 @@ class BothServicesTest {
         try (var eager = startSearch(SearchConfig.of(folder.resolve("eager")), counted)) {
             Server server = serve(name, mailbox.threads(), List.of(eager.definition()));
             var grown = AdvanceRequest.newBuilder().setAccountId(IdCodec.encode(ANNE)).build();
-            var _ = SearchGrpc.newBlockingStub(channel).withDeadlineAfter(LONG).advance(grown);
+            SearchGrpc.newBlockingStub(channel).withDeadlineAfter(LONG).advance(grown);
             eventually(() ->
                     counted.get("search_indexed_messages_total").functionCounter().count() == 1);
             channel.shutdownNow();
@@ -424,7 +424,7 @@ class BothServicesTest {
                         .setMinSeq(lastChange)
                         .addCriteria(CriteriaCodec.encode(fuzzy))
                         .build();
-        var _ = SearchGrpc.newBlockingStub(toSearch).withDeadlineAfter(LONG).query(request);
+        SearchGrpc.newBlockingStub(toSearch).withDeadlineAfter(LONG).query(request);
     }
 
     private void assertFound(SearchCriteria criteria, long... uids) {
@@ -478,7 +478,7 @@ class BothServicesTest {
                         .setOpId(newOp())
                         .setName(MAILBOX)
                         .build();
-        var _ = MailboxesGrpc.newBlockingStub(toMailbox).withDeadlineAfter(LONG).create(request);
+        MailboxesGrpc.newBlockingStub(toMailbox).withDeadlineAfter(LONG).create(request);
     }
 
     private static ByteString newOp() {

@@ -64,7 +64,7 @@ public final class Acting {
     /** Adds an account with the password of {@link Commands}. */
     public LoginName addAccount(String name) {
         var login = new LoginName(name);
-        var _ = node.core().accounts().accounts().add(login, Secret.of(Commands.PASSWORD));
+        node.core().accounts().accounts().add(login, Secret.of(Commands.PASSWORD));
         return login;
     }
 

@@ -1,5 +1,6 @@
 package io.culver.standalone;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.directory.Accounts;
 import io.culver.mailbox.MailboxService;
@@ -75,6 +76,7 @@ public final class BareNode implements AutoCloseable {
         return service;
     }
 
+    @CanIgnoreReturnValue
     public <R extends Record> R run(Operation<?, R> operation, Caller caller) {
         return node.dispatcher().run(operation, caller);
     }

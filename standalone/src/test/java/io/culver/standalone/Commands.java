@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
@@ -42,6 +43,7 @@ public final class Commands {
         return CulverServer.start(Settings.of(settings));
     }
 
+    @CanIgnoreReturnValue
     public static AccountId addAccount(AdministrationClient client, String login) {
         return client.addAccount(new LoginName(login), Secret.of(PASSWORD));
     }
@@ -49,12 +51,13 @@ public final class Commands {
     /** Connects to the front end, and logs in to an account of {@link #addAccount}. */
     public static ImapClient logIn(CulverServer server, String login) {
         var client = ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow());
-        var _ = client.read();
+        client.read();
         client.login(login, PASSWORD).orThrow();
         return client;
     }
 
     /** Runs a command, checks its exit code, and returns the lines that it printed. */
+    @CanIgnoreReturnValue
     public static List<String> run(int exit, String... arguments) {
         var output = new ByteArrayOutputStream();
         PrintStream before = System.out;
@@ -69,6 +72,7 @@ public final class Commands {
     }
 
     /** Runs a command, checks its exit code, and returns what it printed on both outputs. */
+    @CanIgnoreReturnValue
     public static String output(int exit, String... arguments) {
         var output = new ByteArrayOutputStream();
         PrintStream before = System.err;

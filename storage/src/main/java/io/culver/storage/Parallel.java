@@ -1,5 +1,6 @@
 package io.culver.storage;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.util.ArrayList;
@@ -106,6 +107,7 @@ public final class Parallel {
      * Returns the result of a step, or throws its failure. If the caller is interrupted, fails with
      * {@code UNAVAILABLE}, and does not interrupt the step.
      */
+    @CanIgnoreReturnValue
     public static <R> R await(Future<R> step) {
         try {
             return step.get();

@@ -1,5 +1,6 @@
 package io.culver.testkit;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -28,6 +29,7 @@ public final class CountedCalls {
     }
 
     /** The counts since the last call of this method. */
+    @CanIgnoreReturnValue
     public Map<String, Long> take() {
         Map<String, Long> taken = new TreeMap<>();
         counts.keySet().forEach(name -> taken.put(name, counts.remove(name)));

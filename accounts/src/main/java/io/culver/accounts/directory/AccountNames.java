@@ -1,5 +1,6 @@
 package io.culver.accounts.directory;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.AccountDirectory;
@@ -111,18 +112,17 @@ public final class AccountNames {
      */
     public void rename(LoginName login, LoginName next, boolean keepsOld) {
         checkNewLogin(next);
-        var _ =
-                change(
-                        login,
-                        entry -> {
-                            Set<LoginName> aliases = new HashSet<>(entry.aliases());
-                            if (keepsOld) {
-                                aliases.add(entry.login());
-                            }
-                            aliases.remove(next);
-                            checkAliases(aliases);
-                            return entry.with(next, aliases);
-                        });
+        change(
+                login,
+                entry -> {
+                    Set<LoginName> aliases = new HashSet<>(entry.aliases());
+                    if (keepsOld) {
+                        aliases.add(entry.login());
+                    }
+                    aliases.remove(next);
+                    checkAliases(aliases);
+                    return entry.with(next, aliases);
+                });
     }
 
     /**
@@ -132,16 +132,15 @@ public final class AccountNames {
      */
     public void addAlias(LoginName login, LoginName alias) {
         checkNewAlias(alias);
-        var _ =
-                change(
-                        login,
-                        entry -> {
-                            Set<LoginName> names = new HashSet<>(entry.names());
-                            names.add(alias);
-                            names.remove(entry.login());
-                            checkAliases(names);
-                            return entry.with(entry.login(), names);
-                        });
+        change(
+                login,
+                entry -> {
+                    Set<LoginName> names = new HashSet<>(entry.names());
+                    names.add(alias);
+                    names.remove(entry.login());
+                    checkAliases(names);
+                    return entry.with(entry.login(), names);
+                });
     }
 
     /** Fails if a group has this address, whose mail the account would take. */
@@ -161,21 +160,20 @@ public final class AccountNames {
 
     /** Removes an alias. Fails with {@code INVALID} if the account does not have it. */
     public void removeAlias(LoginName login, LoginName alias) {
-        var _ =
-                change(
-                        login,
-                        entry -> {
-                            Set<LoginName> aliases = new HashSet<>(entry.aliases());
-                            if (!aliases.removeAll(alias.spellings())) {
-                                throw new MailException(
-                                        MailError.INVALID,
-                                        entry.login() + " does not have this alias");
-                            }
-                            return entry.with(entry.login(), aliases);
-                        });
+        change(
+                login,
+                entry -> {
+                    Set<LoginName> aliases = new HashSet<>(entry.aliases());
+                    if (!aliases.removeAll(alias.spellings())) {
+                        throw new MailException(
+                                MailError.INVALID, entry.login() + " does not have this alias");
+                    }
+                    return entry.with(entry.login(), aliases);
+                });
     }
 
     /** Repeats the change if the entry is changed meanwhile, such as by a login. */
+    @CanIgnoreReturnValue
     AccountId change(LoginName login, UnaryOperator<DirectoryEntry> change) {
         for (int attempt = 0; attempt < AccountLimits.LOST_RACES; attempt++) {
             DirectoryEntry entry = entry(login);

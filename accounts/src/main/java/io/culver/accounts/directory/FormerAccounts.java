@@ -11,7 +11,7 @@ import io.culver.model.Octets;
  */
 public record FormerAccounts(Registry registry) {
     public void add(AccountId account) {
-        var _ = registry.add(row(account));
+        registry.add(row(account));
     }
 
     public boolean contains(AccountId account) {
@@ -22,7 +22,7 @@ public record FormerAccounts(Registry registry) {
     /** The account was undeleted. */
     void remove(AccountId account) {
         if (contains(account)) {
-            var _ = registry.delete(row(account));
+            registry.delete(row(account));
         }
     }
 

@@ -123,7 +123,7 @@ public final class LoginsByAccountId {
 
     /** Has each new name recorded from now on. */
     public void beginRecording() {
-        var _ = registry.add(IN_USE);
+        registry.add(IN_USE);
     }
 
     /** The domain of a name, which may be the default one. */

@@ -77,7 +77,7 @@ public final class GrpcThrottlePeers implements ThrottlePeers {
                             .setLimits(ThrottleCodec.encode(limits))
                             .build();
             try {
-                var _ = within(LOGIN_CALL).addToAddress(request);
+                within(LOGIN_CALL).addToAddress(request);
             } catch (StatusRuntimeException e) {
                 throw unavailable(e);
             }

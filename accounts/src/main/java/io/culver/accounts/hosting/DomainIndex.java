@@ -107,7 +107,7 @@ public final class DomainIndex {
             return true;
         }
         if (found.isEmpty()) {
-            var _ = registry.add(state);
+            registry.add(state);
         }
         Optional<LoginName> next =
                 addPage(
@@ -142,7 +142,7 @@ public final class DomainIndex {
 
     private void add(Registry.Row row) {
         if (registry.find(row.section(), row.name()).isEmpty()) {
-            var _ = registry.add(row);
+            registry.add(row);
         }
     }
 

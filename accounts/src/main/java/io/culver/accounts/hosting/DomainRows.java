@@ -43,7 +43,7 @@ final class DomainRows {
 
     /** Does nothing if the domain has a ledger. */
     void add(DomainName domain, Ledger ledger) {
-        var _ = registry.add(new Registry.Row(section(domain), LEDGER, LedgerCodec.encode(ledger)));
+        registry.add(new Registry.Row(section(domain), LEDGER, LedgerCodec.encode(ledger)));
     }
 
     /** Returns false if the ledger has changed. */
@@ -61,11 +61,11 @@ final class DomainRows {
     }
 
     void addName(DomainName domain) {
-        var _ = registry.add(name(domain));
+        registry.add(name(domain));
     }
 
     void deleteName(DomainName domain) {
-        var _ = registry.delete(name(domain));
+        registry.delete(name(domain));
     }
 
     private static Registry.Row name(DomainName domain) {

@@ -213,16 +213,15 @@ final class DomainUsageUpdates {
                         DomainLimits.AT_ONCE,
                         reserved.reservations,
                         it -> record(domain, reserved.count, it));
-        var _ =
-                ledgers.change(
-                        domain,
-                        ledger -> {
-                            Ledger next = ledger;
-                            for (int i = 0; i < shares.size(); i++) {
-                                next = next.settling(reserved.reservations.get(i), shares.get(i));
-                            }
-                            return Optional.of(next);
-                        });
+        ledgers.change(
+                domain,
+                ledger -> {
+                    Ledger next = ledger;
+                    for (int i = 0; i < shares.size(); i++) {
+                        next = next.settling(reserved.reservations.get(i), shares.get(i));
+                    }
+                    return Optional.of(next);
+                });
         return true;
     }
 

@@ -98,11 +98,11 @@ public final class GroupAddresses {
         if (find(address).isEmpty()) {
             requireRoom(group, domainOf(address));
             changes.raise(); // so that nodes read addresses at all, also if this one dies
-            var _ = registry.add(listRow(group, address));
-            var _ = registry.add(row(group, address));
+            registry.add(listRow(group, address));
+            registry.add(row(group, address));
         }
         if (!has(group, address)) {
-            var _ = registry.delete(listRow(group, address));
+            registry.delete(listRow(group, address));
             throw taken(address);
         }
         changes.raise();
@@ -137,7 +137,7 @@ public final class GroupAddresses {
     public void remove(GroupName group, LoginName written) {
         LoginName address = stored(written).orElse(written);
         if (has(group, address)) {
-            var _ = registry.delete(row(group, address));
+            registry.delete(row(group, address));
         }
         registry.find(listOf(group), address.value()).ifPresent(registry::delete);
     }

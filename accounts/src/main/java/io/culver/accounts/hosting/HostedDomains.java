@@ -1,5 +1,6 @@
 package io.culver.accounts.hosting;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.directory.MailLifecycle;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.directory.NewNames;
@@ -236,6 +237,7 @@ public final class HostedDomains {
      * @param progress called between steps; ends the work by throwing
      * @return the number of domains that were counted
      */
+    @CanIgnoreReturnValue
     public long recount(Optional<DomainName> only, Runnable progress) {
         if (only.isPresent() && find(only.get()).isEmpty()) {
             throw unknown();
@@ -272,10 +274,8 @@ public final class HostedDomains {
         begun.ifPresent(mine -> {
             countAll(domain, progress);
             // A count that has begun since ends by itself.
-            var _ =
-                    ledgers.change(
-                            domain,
-                            it -> Optional.of(it.count() == mine.count() ? it.counted() : it));
+            ledgers.change(
+                    domain, it -> Optional.of(it.count() == mine.count() ? it.counted() : it));
         });
         return begun.isPresent();
     }
@@ -355,6 +355,7 @@ public final class HostedDomains {
      * @param settings resources that are not named keep theirs
      * @param write stores them
      */
+    @CanIgnoreReturnValue
     public <T> T changeQuota(
             DirectoryEntry entry, Map<QuotaResource, QuotaSetting> settings, Supplier<T> write) {
         Optional<DomainName> domain = domainOf(entry.login());

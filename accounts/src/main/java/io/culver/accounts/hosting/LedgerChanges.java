@@ -1,5 +1,6 @@
 package io.culver.accounts.hosting;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.hosting.ledger.Ledger;
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
@@ -36,6 +37,7 @@ final class LedgerChanges {
      * @param change returns nothing to be called again after a pause
      * @return the new ledger; empty if the domain has none
      */
+    @CanIgnoreReturnValue
     Optional<Ledger> change(DomainName domain, Function<Ledger, Optional<Ledger>> change) {
 
         for (int attempt = 0; attempt < AccountLimits.LOST_RACES; attempt++) {

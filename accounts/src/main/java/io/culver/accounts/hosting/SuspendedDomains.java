@@ -69,14 +69,14 @@ public final class SuspendedDomains {
                     MailError.LIMIT,
                     "At most %s domains can be suspended".formatted(DomainLimits.SUSPENDED));
         }
-        var _ = registry.add(row(domain));
+        registry.add(row(domain));
         changes.raise();
         check();
     }
 
     /** Can be repeated. */
     public void resume(DomainName domain) {
-        var _ = registry.delete(row(domain));
+        registry.delete(row(domain));
         changes.raise();
         check();
     }

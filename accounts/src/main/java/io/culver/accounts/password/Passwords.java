@@ -94,7 +94,7 @@ public final class Passwords implements AutoCloseable {
         verified = new VerifiedCredentials(clock, remembered, HeapShare.OF_THIS_PROCESS);
         this.meters = meters;
         // An alarm on a counter misses the first refusals unless the counter exists before them.
-        var _ = meters.counter("culver_limit_hits_total", "limit", "hashing-wait");
+        meters.counter("culver_limit_hits_total", "limit", "hashing-wait");
         hashing = meters.timer("culver_password_hash_seconds");
         Gauge.builder("culver_password_waiting", logins, HashingPool::waiting).register(meters);
     }

@@ -1,5 +1,6 @@
 package io.culver.accounts.session;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.login.OpenSession;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
@@ -15,5 +16,6 @@ public interface OpenSessions {
      * Passes on all selected sessions, in no particular order. Returns the number of front ends
      * that did not respond: those of version 0.1, and those that hang.
      */
+    @CanIgnoreReturnValue
     int list(SessionFilter filter, Consumer<List<OpenSession>> sessions);
 }

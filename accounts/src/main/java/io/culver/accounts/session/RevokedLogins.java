@@ -49,13 +49,13 @@ public final class RevokedLogins implements AccessChange.Listener {
     public void endCached(AccountId account) {
         var all = new SessionFilter.OfAccount(account);
         Queue<OpenSession> open = new ConcurrentLinkedQueue<>();
-        var _ = sessions.list(all, open::addAll);
+        sessions.list(all, open::addAll);
         open.removeIf(it -> !it.client().isOfHttp());
         if (!open.isEmpty()) {
             open.forEach(it ->
                     sessions.end(new SessionFilter.Named(it.name()), SessionEndReason.EXPIRED));
             // A front end responds to this after it has ended them.
-            var _ = sessions.list(all, _ -> {});
+            sessions.list(all, _ -> {});
         }
     }
 

@@ -80,7 +80,7 @@ public final class Leavers {
                         .log(
                                 "User is not in the LDAP directory, and is refused; delete the account before its name is given to another person");
             } else if (!hasLeft && isMarked) {
-                var _ = registry.delete(mark);
+                registry.delete(mark);
             }
             return hasLeft;
         } catch (MailException failure) {

@@ -29,7 +29,7 @@ public record NameList(Registry registry, IntFunction<SectionName> sectionAt, in
     public void add(String name) {
         Registry.Row row = row(name);
         if (registry.find(row.section(), name).isEmpty()) {
-            var _ = registry.add(row);
+            registry.add(row);
         }
     }
 
@@ -38,7 +38,7 @@ public record NameList(Registry registry, IntFunction<SectionName> sectionAt, in
     }
 
     public void delete(String name) {
-        var _ = registry.delete(row(name));
+        registry.delete(row(name));
     }
 
     private Registry.Row row(String name) {

@@ -1,5 +1,6 @@
 package io.culver.accounts.store;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.Octets;
 import java.util.List;
 import java.util.Optional;
@@ -47,12 +48,14 @@ public interface Registry {
     List<Row> list(String section, String after, int limit);
 
     /** Adds a row. Returns false, and changes nothing, if one has this name. */
+    @CanIgnoreReturnValue
     boolean add(Row row);
 
     /** Replaces the value of a row that is still the same. Returns false if it is not. */
     boolean replace(Row expected, Octets next);
 
     /** Deletes a row that is still the same. Returns false if it is not. */
+    @CanIgnoreReturnValue
     boolean delete(Row expected);
 
     /** Visits the rows of all sections in a slice. The store decides which slice has a row. */

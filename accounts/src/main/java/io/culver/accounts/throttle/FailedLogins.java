@@ -108,13 +108,13 @@ public final class FailedLogins {
         Place place = new Place(attempt.user(), attempt.address());
         if (outcome == Outcome.RIGHT) {
             known.put(new Place(attempt.user(), attempt.network()), true);
-            var _ = tried.remove(place); // typing errors are forgiven
+            tried.remove(place); // typing errors are forgiven
             return false;
         }
         TriedPasswords here = tried.get(place).orElseGet(TriedPasswords::new);
         boolean isNew = here.end(attempt.fingerprint(key), outcome, now);
         if (here.size() == 0) {
-            var _ = tried.remove(place);
+            tried.remove(place);
         } else {
             tried.put(place, here);
         }

@@ -1,5 +1,6 @@
 package io.culver.accounts.throttle;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -41,6 +42,7 @@ final class RecentMap<K, V> {
     }
 
     /** Removes the entry of a key; returns whether there was one. */
+    @CanIgnoreReturnValue
     boolean remove(K key) {
         return entries.remove(key) != null;
     }

@@ -1,5 +1,6 @@
 package io.culver.accounts.directory;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.credential.ActingUsers;
 import io.culver.accounts.credential.AppPasswords;
 import io.culver.accounts.credential.CredentialRepository;
@@ -103,6 +104,7 @@ public final class DirectoryRig implements AutoCloseable {
                 true, store.directory(), passwords, credentials, clock, new Random(seed));
     }
 
+    @CanIgnoreReturnValue
     public Identity logIn(Credential credential) {
         return logIn(credential, Optional.empty());
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.hosting.DomainCaches;
 import io.culver.accounts.hosting.GroupAddresses;
 import io.culver.accounts.limits.GroupLimits;
@@ -55,6 +56,7 @@ class GroupAddressesTest {
         return new LoginName(text);
     }
 
+    @CanIgnoreReturnValue
     private LoginName join(String user) {
         LoginName login = rig.accounts.findOrAdd(name(user)).login();
         rig.accounts.groups().add(TEAM, login);
@@ -74,8 +76,8 @@ class GroupAddressesTest {
         rig.accounts.rename(join("ada@example.org"), name("king@example.org"), false);
         rig.accounts.setDisabled(join("bob@example.org"), true);
         rig.accounts.deletion().delete(join("cy@example.org"));
-        var _ = rig.accounts.findOrAdd(name("cy@example.org"));
-        var _ = rig.accounts.findOrAdd(name("ada@example.org"));
+        rig.accounts.findOrAdd(name("cy@example.org"));
+        rig.accounts.findOrAdd(name("ada@example.org"));
 
         assertEquals(List.of("bob@example.org", "king@example.org"), expand("Info+x@example.org"));
     }
@@ -100,7 +102,7 @@ class GroupAddressesTest {
 
     @Test
     void knowsAllFormsOfAnAddress() {
-        var _ = join("ada@bücher.example");
+        join("ada@bücher.example");
         addresses.add(TEAM, name("info@bücher.example"));
         addresses.add(TEAM, name("help"));
 
@@ -114,7 +116,7 @@ class GroupAddressesTest {
 
     @Test
     void neverExpandsTheNameOfAnAccount() {
-        var _ = join(INFO.value());
+        join(INFO.value());
 
         assertEquals(List.of(), recipients.expand(INFO));
         assertEquals(INFO, recipients.find(INFO).orElseThrow().user());
@@ -137,7 +139,7 @@ class GroupAddressesTest {
     @Tag("slow")
     void neverShortensAList() {
         for (int i = 1; i <= 10_000; i++) {
-            var _ = join("user" + i + "@example.org");
+            join("user" + i + "@example.org");
             if (i == GroupLimits.MEMBERS) {
                 assertEquals(i, recipients.expand(INFO).size());
             } else if (i == GroupLimits.MEMBERS + 1 || i == 10_000) {

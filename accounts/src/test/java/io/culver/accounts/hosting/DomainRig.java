@@ -100,14 +100,13 @@ final class DomainRig implements AutoCloseable {
         void setStorage(String login, QuotaSetting storage) {
             DirectoryEntry entry = accounts.names().entry(new LoginName(login));
             Map<QuotaResource, QuotaSetting> settings = Map.of(QuotaResource.STORAGE, storage);
-            var _ =
-                    domains.changeQuota(
-                            entry,
-                            settings,
-                            () -> {
-                                mail.create(entry.account(), settings);
-                                return true;
-                            });
+            domains.changeQuota(
+                    entry,
+                    settings,
+                    () -> {
+                        mail.create(entry.account(), settings);
+                        return true;
+                    });
         }
 
         Tally tally(DomainName domain) {

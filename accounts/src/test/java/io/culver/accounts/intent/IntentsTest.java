@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.limits.IntentLimits;
 import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.DirectorySlice;
@@ -52,6 +53,7 @@ class IntentsTest {
                                 claim -> finished.add(claim.intent().account())));
     }
 
+    @CanIgnoreReturnValue
     private static Claim rename(Intents at) {
         return at.claim(Intent.Kind.RENAME, ADA, List.of());
     }
@@ -85,7 +87,7 @@ class IntentsTest {
     @Test
     @Tag("slow")
     void butNotForEver() {
-        var _ = rename(node);
+        rename(node);
         assertEquals(
                 MailError.UNAVAILABLE,
                 assertThrows(MailException.class, () -> rename(other)).error());
@@ -94,7 +96,7 @@ class IntentsTest {
     @Test
     void anOperationFinishesAnAbandonedOneFirst() {
         rename(node).abandon();
-        var _ = rename(other);
+        rename(other);
         assertEquals(List.of(ADA), finished);
     }
 
@@ -127,7 +129,7 @@ class IntentsTest {
 
     @Test
     void aRestartedEmbeddedStoreWaitsForNobody() {
-        var _ = rename(node);
+        rename(node);
         other.storedIn(StoreLayout.Kind.EMBEDDED);
         pass(Duration.ZERO);
         assertEquals(List.of(ADA), finished);
@@ -148,7 +150,7 @@ class IntentsTest {
     @Test
     void neitherAWrongClockNorADamagedRowLocksAnAccount() {
         clock.advance(Duration.ofDays(365));
-        var _ = rename(node);
+        rename(node);
         rename(other).end();
         assertTrue(
                 registry.add(

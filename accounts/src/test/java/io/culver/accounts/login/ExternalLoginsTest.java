@@ -100,12 +100,12 @@ class ExternalLoginsTest {
             AccountId ada = source.accounts.add(ADA, OWN);
             source.accounts.groups().add(new GroupName("board"), ADA);
             var token = Credential.token(Secret.of("any"));
-            var _ = source.logIn(token);
+            source.logIn(token);
             assertEquals(named.get(), Optional.of(source.accounts.groups().of(ada)));
             named.set(Optional.of(Set.of(STAFF)));
-            var _ = source.logIn(token);
+            source.logIn(token);
             named.set(Optional.empty());
-            var _ = source.logIn(token);
+            source.logIn(token);
             assertEquals(Set.of(STAFF), source.accounts.groups().of(ada));
         }
     }

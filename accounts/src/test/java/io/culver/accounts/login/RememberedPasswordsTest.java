@@ -72,7 +72,7 @@ class RememberedPasswordsTest {
 
     @BeforeEach
     void firstPoll() {
-        var _ = other.accounts.add(ADA, PASSWORD);
+        other.accounts.add(ADA, PASSWORD);
         poll(PASSWORD);
     }
 
@@ -122,8 +122,8 @@ class RememberedPasswordsTest {
     @Test
     void aTimeOfZeroRemembersNothing() {
         long before = hashes(other);
-        var _ = other.logIn(Credential.password(ADA, PASSWORD));
-        var _ = other.logIn(Credential.password(ADA, PASSWORD));
+        other.logIn(Credential.password(ADA, PASSWORD));
+        other.logIn(Credential.password(ADA, PASSWORD));
         assertEquals(before + 2, hashes(other));
     }
 
@@ -147,7 +147,7 @@ class RememberedPasswordsTest {
     @Test
     void theNextHolderOfTheNameIsNotOpened() {
         other.accounts.rename(ADA, new LoginName("countess"), false);
-        var _ = other.accounts.add(ADA, Secret.of("battery staple"));
+        other.accounts.add(ADA, Secret.of("battery staple"));
         assertEquals(MailError.AUTHENTICATION_FAILED, refusal());
     }
 }

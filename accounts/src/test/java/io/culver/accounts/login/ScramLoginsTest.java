@@ -53,7 +53,7 @@ class ScramLoginsTest {
     }
 
     private void logInByPassword() {
-        var _ = rig.logIn(Credential.password(ADA, Secret.of(PASSWORD)));
+        rig.logIn(Credential.password(ADA, Secret.of(PASSWORD)));
     }
 
     /** Makes the proof of a client for a challenge of a node. */
@@ -122,7 +122,7 @@ class ScramLoginsTest {
     void refusesAProofThatIsSentAgainLater() {
         logInByPassword();
         Credential proof = proof(ADA, PASSWORD, scram.begin(ADA));
-        var _ = rig.logIn(proof);
+        rig.logIn(proof);
         rig.clock.advance(Duration.ofMinutes(2));
 
         assertRefused("The SCRAM nonce is not valid", () -> rig.logIn(proof));

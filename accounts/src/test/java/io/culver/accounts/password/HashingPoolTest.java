@@ -28,7 +28,7 @@ class HashingPoolTest {
         logins.add(
                 Thread.startVirtualThread(() -> {
                     try {
-                        var _ = pool.run(position, () -> checked.add(position));
+                        pool.run(position, () -> checked.add(position));
                     } catch (MailException busy) {
                         assertEquals(MailError.UNAVAILABLE, busy.error());
                         refused.add(position);
@@ -43,14 +43,13 @@ class HashingPoolTest {
             var mayEnd = new CountDownLatch(1);
             logins.add(
                     Thread.startVirtualThread(() -> {
-                        var _ =
-                                pool.run(
-                                        0,
-                                        () -> {
-                                            isRunning.countDown();
-                                            mayEnd.await();
-                                            return true;
-                                        });
+                        pool.run(
+                                0,
+                                () -> {
+                                    isRunning.countDown();
+                                    mayEnd.await();
+                                    return true;
+                                });
                     }));
             isRunning.await();
             for (int position : List.of(9, 8, 7, 6)) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.Secret;
 import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginAttempt.Outcome;
@@ -45,6 +46,7 @@ class ThrottleTest {
         return delay;
     }
 
+    @CanIgnoreReturnValue
     private long fail(String address, String user, String password) {
         return run(attempt(address, user, password), Outcome.WRONG).time().toSeconds();
     }
@@ -72,7 +74,7 @@ class ThrottleTest {
     @Test
     void delaysNoOtherUsersAndClients() {
         for (int i = 0; i < 5; i++) {
-            var _ = fail(CLIENT, "alice", "guess " + i);
+            fail(CLIENT, "alice", "guess " + i);
         }
         assertEquals(15, delayFor(CLIENT, "Alice"), "names are case-insensitive");
         assertEquals(0, delayFor(CLIENT, "bob"));
@@ -82,7 +84,7 @@ class ThrottleTest {
     @Test
     void forgivesAUserWhoLogsIn() {
         for (int i = 0; i < 3; i++) {
-            var _ = fail(CLIENT, "alice", "typo " + i);
+            fail(CLIENT, "alice", "typo " + i);
         }
         assertEquals(4, delayFor(CLIENT, "alice"));
         logIn(CLIENT, "alice");
@@ -92,7 +94,7 @@ class ThrottleTest {
     @Test
     void forgetsWrongPasswordsWithTime() {
         for (int i = 0; i < 3; i++) {
-            var _ = fail(CLIENT, "alice", "typo " + i);
+            fail(CLIENT, "alice", "typo " + i);
         }
         clock.advance(Duration.ofMinutes(10));
         assertEquals(4, delayFor(CLIENT, "alice"));
@@ -161,7 +163,7 @@ class ThrottleTest {
     @Test
     void delaysTheSameGuessOnTwoConnectionsAlike() {
         for (int i = 0; i < 6; i++) {
-            var _ = fail(CLIENT, "alice", "guess " + i);
+            fail(CLIENT, "alice", "guess " + i);
         }
         assertEquals(15, begin(CLIENT, "alice", "next").time().toSeconds());
         clock.advance(Duration.ofSeconds(5));
@@ -188,7 +190,7 @@ class ThrottleTest {
     @Test
     void countsAnIpv6SiteAsOneClient() {
         for (int i = 0; i < 5; i++) {
-            var _ = fail("2001:db8:0:" + i + "::1", "alice", "guess " + i);
+            fail("2001:db8:0:" + i + "::1", "alice", "guess " + i);
         }
         assertEquals(15, delayFor("2001:db8:0:9::9", "alice"));
         assertEquals(0, delayFor("2001:db8:1::1", "alice"), "another site");

@@ -47,7 +47,7 @@ final class BitFlips {
         node.kill();
         Path data = node.directory().resolve("data").resolve(StormCluster.KEYSPACE);
         List<Flip> flips = flip(context, data, file -> file.toString().endsWith("-Data.db"));
-        var _ = node.launch();
+        node.launch();
         try {
             context.sleep();
         } finally {

@@ -1,5 +1,6 @@
 package io.culver.faults.nemesis;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.cassandra.Management;
 import java.io.IOException;
@@ -78,7 +79,7 @@ final class RingChanges {
                 "cleaned up",
                 () -> {
                     for (CassandraProcess node : earlier) {
-                        var _ = nodetool(node, CLEANUP + " " + StormCluster.KEYSPACE);
+                        nodetool(node, CLEANUP + " " + StormCluster.KEYSPACE);
                     }
                     return earlier.size() + " nodes";
                 });
@@ -160,7 +161,7 @@ final class RingChanges {
                 "left",
                 () -> {
                     long before = Members.streamedTo(others);
-                    var _ = nodetool(node, DECOMMISSION);
+                    nodetool(node, DECOMMISSION);
                     ring.delete(node);
                     Members.awaitRing(others);
                     return ring.name(node) + ", " + streamed(Members.streamedTo(others) - before);
@@ -184,6 +185,7 @@ final class RingChanges {
         mailbox.restart();
     }
 
+    @CanIgnoreReturnValue
     private static String nodetool(CassandraProcess node, String arguments)
             throws IOException, InterruptedException {
         try (Management management = node.manage()) {

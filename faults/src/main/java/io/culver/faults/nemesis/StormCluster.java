@@ -269,7 +269,7 @@ public final class StormCluster implements AutoCloseable {
         var password = Secret.of(PASSWORD);
         try (AdministrationClient client = administration()) {
             for (int i = 0; i < users; i++) {
-                var _ = client.addAccount(new LoginName(StormSetting.user(i)), password);
+                client.addAccount(new LoginName(StormSetting.user(i)), password);
             }
         }
         buckets.ifPresent(it -> it.keepMoving(this::administration));

@@ -40,13 +40,12 @@ public final class StormReceiver implements AutoCloseable {
     void addTo(StormCluster cluster) throws IOException {
         var address = new ReceiverAddress(server.start().address().toString());
         try (AdministrationClient client = cluster.administration()) {
-            var _ =
-                    client.run(
-                            new AddReceiver(
-                                    new ReceiverName("storm"),
-                                    Optional.empty(),
-                                    List.of(),
-                                    Optional.of(address)));
+            client.run(
+                    new AddReceiver(
+                            new ReceiverName("storm"),
+                            Optional.empty(),
+                            List.of(),
+                            Optional.of(address)));
         }
     }
 

@@ -3,6 +3,7 @@ package io.culver.faults.nemesis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.faults.history.Event;
 import io.culver.faults.history.Received;
 import io.culver.faults.history.Verb;
@@ -206,7 +207,7 @@ class BackupStormIT {
     }
 
     private void awaitChanges() throws InterruptedException {
-        var _ = changes.drainPermits();
+        changes.drainPermits();
         assertTrue(
                 changes.tryAcquire(CHANGES_BETWEEN, 10, TimeUnit.MINUTES), "the storm has stopped");
     }
@@ -221,14 +222,9 @@ class BackupStormIT {
                     cluster.cassandras().get(number % 3),
                     programs,
                     culver("backup", config, directory.toString()));
-            var _ = culver("backup", "--finish", config, directory.toString());
+            culver("backup", "--finish", config, directory.toString());
         } else {
-            var _ =
-                    culver(
-                            "backup",
-                            config,
-                            "--on=" + programs.bin() + "/ssh {}",
-                            directory.toString());
+            culver("backup", config, "--on=" + programs.bin() + "/ssh {}", directory.toString());
         }
         System.out.printf("backup %s took %s s%n", number, (clock.now() - begun) / 1_000_000);
         return new Taken(directory, begun, clock.now());
@@ -302,13 +298,14 @@ class BackupStormIT {
                 number, (clock.now() - begun) / 1_000_000, said.subList(0, said.size() - 1));
         assertTrue(said.getFirst().endsWith(": " + USERS), said::toString);
         try (CulverServer server = CulverServer.start(Settings.of(ConfigFile.read(config)))) {
-            var _ = culver("account", "verify", "--all", "--content", "--data=" + data);
+            culver("account", "verify", "--all", "--content", "--data=" + data);
             return Storm.readAll(
                     setting(List.of(server.frontend().orElseThrow().address().orElseThrow())),
                     number);
         }
     }
 
+    @CanIgnoreReturnValue
     private static List<String> culver(String... arguments) {
         var out = new StringWriter();
         var command = Culver.commandLine(arguments).setOut(new PrintWriter(out));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.LoginName;
 import io.culver.node.frame.access.AddAdministrator;
 import io.culver.node.frame.api.TextForms;
@@ -104,18 +105,14 @@ record OtherProtocols(UpgradedCluster cluster) {
         }
 
         String show = "account/show?account=" + ADA;
-        var _ = send(request("wrong", show), 401);
+        send(request("wrong", show), 401);
         JsonNode account = send(request(token, show), 200);
         assertEquals(1, account.at("/messages/used").asInt(), account::toString);
 
         String zoe =
                 "{\"account\": \"zoe@example.net\", \"password\": \"%s\"}"
                         .formatted(StormCluster.PASSWORD);
-        var _ =
-                send(
-                        request(token, "account/add")
-                                .POST(HttpRequest.BodyPublishers.ofString(zoe)),
-                        200);
+        send(request(token, "account/add").POST(HttpRequest.BodyPublishers.ofString(zoe)), 200);
         UpgradedCluster.logIn(cluster.frontends.getFirst(), "zoe@example.net").close();
     }
 
@@ -124,6 +121,7 @@ record OtherProtocols(UpgradedCluster cluster) {
         return HttpRequest.newBuilder(address).header("Authorization", "Bearer " + token);
     }
 
+    @CanIgnoreReturnValue
     private static JsonNode send(HttpRequest.Builder request, int status)
             throws IOException, InterruptedException {
         try (HttpClient http = HttpClient.newHttpClient()) {

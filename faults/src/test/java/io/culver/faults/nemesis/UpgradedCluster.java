@@ -1,5 +1,6 @@
 package io.culver.faults.nemesis;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.standalone.administration.AdministrationClient;
@@ -57,10 +58,10 @@ final class UpgradedCluster implements AutoCloseable {
         frontends.add(add("frontend-imap", "imap", freeAddress(), otherProtocols()));
         frontends.add(add("frontend-imap", "imap", freeAddress(), Map.of()));
         if (!version.isBefore(EarlierVersion.SECOND)) {
-            var _ = add("lmtp", "lmtp", lmtp, Map.of());
+            add("lmtp", "lmtp", lmtp, Map.of());
         }
         if (!version.isBefore(EarlierVersion.THIRD)) {
-            var _ = add("frontend-http", "http", http, Map.of());
+            add("frontend-http", "http", http, Map.of());
         }
         startTogether(all.subList(0, 1)); // creates the schema
         startTogether(all.subList(1, all.size()));
@@ -97,6 +98,7 @@ final class UpgradedCluster implements AutoCloseable {
     }
 
     /** Adds a process of the earlier release, whose port is in this group of settings. */
+    @CanIgnoreReturnValue
     private ClusterProcess add(
             String role, String group, InetSocketAddress address, Map<String, Object> own)
             throws IOException {
@@ -154,13 +156,13 @@ final class UpgradedCluster implements AutoCloseable {
 
     void addAccount(String name) {
         try (AdministrationClient client = administration()) {
-            var _ = client.addAccount(new LoginName(name), Secret.of(StormCluster.PASSWORD));
+            client.addAccount(new LoginName(name), Secret.of(StormCluster.PASSWORD));
         }
     }
 
     static ImapClient logIn(ClusterProcess frontend, String account) {
         ImapClient client = ImapClient.connect(frontend.address());
-        var _ = client.read();
+        client.read();
         client.login(account, StormCluster.PASSWORD).orThrow();
         return client;
     }

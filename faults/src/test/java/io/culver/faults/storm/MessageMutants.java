@@ -83,9 +83,7 @@ final class MessageMutants {
                                 MessagesGrpc.getCopyMethod(),
                                 (requests, response, service) -> {
                                     var again = requests.getFirst().toBuilder().setOpId(newOp());
-                                    var _ =
-                                            MessagesGrpc.newBlockingStub(service)
-                                                    .copy(again.build());
+                                    MessagesGrpc.newBlockingStub(service).copy(again.build());
                                     return Optional.of(response);
                                 },
                                 "I6")
@@ -265,23 +263,21 @@ final class MessageMutants {
                 ModelProto.FlagChange.newBuilder()
                         .setKind(ModelProto.FlagChange.Kind.ADD)
                         .setFlags(ModelProto.Flags.newBuilder().addNames("\\Deleted"));
-        var _ =
-                messages.store(
-                        StoreRequest.newBuilder()
-                                .setAccountId(account)
-                                .setOpId(newOp())
-                                .setMailboxId(response.getMailboxId())
-                                .setUids(response.getUids())
-                                .setChange(deleted)
-                                .build());
-        var _ =
-                messages.expunge(
-                        ExpungeRequest.newBuilder()
-                                .setAccountId(account)
-                                .setOpId(newOp())
-                                .setMailboxId(response.getMailboxId())
-                                .setUids(response.getUids())
-                                .build());
+        messages.store(
+                StoreRequest.newBuilder()
+                        .setAccountId(account)
+                        .setOpId(newOp())
+                        .setMailboxId(response.getMailboxId())
+                        .setUids(response.getUids())
+                        .setChange(deleted)
+                        .build());
+        messages.expunge(
+                ExpungeRequest.newBuilder()
+                        .setAccountId(account)
+                        .setOpId(newOp())
+                        .setMailboxId(response.getMailboxId())
+                        .setUids(response.getUids())
+                        .build());
         return Optional.of(response);
     }
 

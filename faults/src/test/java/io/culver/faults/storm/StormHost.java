@@ -136,14 +136,13 @@ final class StormHost implements AutoCloseable {
         UUID op = UUID.randomUUID();
         ByteBuffer id = ByteBuffer.allocate(2 * Long.BYTES);
         id.putLong(op.getMostSignificantBits()).putLong(op.getLeastSignificantBits()).flip();
-        var _ =
-                MailboxesGrpc.newBlockingStub(mailbox)
-                        .create(
-                                CreateRequest.newBuilder()
-                                        .setAccountId(IdCodec.encode(account))
-                                        .setOpId(ByteString.copyFrom(id))
-                                        .setName("INBOX")
-                                        .build());
+        MailboxesGrpc.newBlockingStub(mailbox)
+                .create(
+                        CreateRequest.newBuilder()
+                                .setAccountId(IdCodec.encode(account))
+                                .setOpId(ByteString.copyFrom(id))
+                                .setName("INBOX")
+                                .build());
     }
 
     private ImapFrontend frontend(Channel channel) {

@@ -28,7 +28,7 @@ final class AddressUsers {
     }
 
     void loggedIn(InetAddress client, LoginName user) {
-        var _ = users.asMap().compute(Network.ofSite(client), (_, before) -> with(before, user));
+        users.asMap().compute(Network.ofSite(client), (_, before) -> with(before, user));
     }
 
     private static BitSet with(@Nullable BitSet before, LoginName user) {

@@ -119,8 +119,8 @@ final class CopyAcrossAccounts {
 
     private static void remove(OpenMailbox mailbox, UidSet uids) {
         var deleted = new FlagChange.Add(Flags.of(Flag.DELETED));
-        var _ = mailbox.store(uids, deleted, Optional.empty());
-        var _ = mailbox.expunge(uids);
+        mailbox.store(uids, deleted, Optional.empty());
+        mailbox.expunge(uids);
     }
 
     /** Begins the upload of a message that replaces this one. RFC 8508 §3.1 */

@@ -54,6 +54,6 @@ final class GrpcAcls {
         AclCodec.encode(change, request);
         Calls calls = account.calls();
         // The response does not say whether anything changed.
-        var _ = calls.change(request, it -> account.mailboxes().setAcl(it.build()), _ -> false);
+        calls.change(request, it -> account.mailboxes().setAcl(it.build()), _ -> false);
     }
 }

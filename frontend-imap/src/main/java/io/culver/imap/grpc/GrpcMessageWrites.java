@@ -140,14 +140,11 @@ final class GrpcMessageWrites {
                         .setMailboxId(mailbox.value())
                         .setUidValidity(NumberCodec.encode(uidValidity))
                         .setUids(UidSetCodec.encode(uids));
-        var _ =
-                calls.change(
-                        request,
-                        it ->
-                                Calls.within(
-                                                CallLimits.CALL,
-                                                MaildropsGrpc.newBlockingStub(channel))
-                                        .remove(it.build()));
+        calls.change(
+                request,
+                it ->
+                        Calls.within(CallLimits.CALL, MaildropsGrpc.newBlockingStub(channel))
+                                .remove(it.build()));
     }
 
     CopyResult copy(UidSet uids, MailboxName target) {

@@ -70,8 +70,6 @@ final class GrpcMetadata {
                         .addAllAnnotations(AnnotationCodec.encodeChanges(values));
         Calls calls = account.calls();
         // The response does not say whether anything changed.
-        var _ =
-                calls.change(
-                        request, it -> account.mailboxes().setMetadata(it.build()), _ -> false);
+        calls.change(request, it -> account.mailboxes().setMetadata(it.build()), _ -> false);
     }
 }

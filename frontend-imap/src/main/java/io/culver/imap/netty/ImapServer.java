@@ -157,11 +157,8 @@ public final class ImapServer implements AutoCloseable {
     /** Only Linux has this option. */
     private void limitUnsent(Channel channel) {
         if (isNative) {
-            var _ =
-                    channel.config()
-                            .setOption(
-                                    EpollChannelOption.TCP_NOTSENT_LOWAT,
-                                    FrontendLimits.UNSENT_OCTETS);
+            channel.config()
+                    .setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, FrontendLimits.UNSENT_OCTETS);
         }
     }
 

@@ -157,11 +157,8 @@ public final class Maildrop {
 
     private void add(Flag flag, BitSet indexes) {
         if (!indexes.isEmpty()) {
-            var _ =
-                    mailbox.store(
-                            messages.uids(indexes),
-                            new FlagChange.Add(Flags.of(flag)),
-                            Optional.empty());
+            mailbox.store(
+                    messages.uids(indexes), new FlagChange.Add(Flags.of(flag)), Optional.empty());
         }
     }
 }

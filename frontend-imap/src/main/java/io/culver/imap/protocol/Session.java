@@ -1,5 +1,6 @@
 package io.culver.imap.protocol;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.imap.admission.ClientAddress;
 import io.culver.imap.admission.UserConnection;
 import io.culver.imap.store.Account;
@@ -85,19 +86,19 @@ public final class Session {
     }
 
     /** Waits for a long call to the store. */
+    @CanIgnoreReturnValue
     public <T> T await(Responder out, Supplier<T> call) {
         return grammar.longCalls().await(out, _ -> call.get());
     }
 
     /** Waits for a long call to the store that has no result. */
     public void await(Responder out, Runnable call) {
-        var _ =
-                await(
-                        out,
-                        () -> {
-                            call.run();
-                            return this;
-                        });
+        await(
+                out,
+                () -> {
+                    call.run();
+                    return this;
+                });
     }
 
     /** Waits for a long call to the store that reports its progress. */

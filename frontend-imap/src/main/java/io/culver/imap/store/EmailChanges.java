@@ -1,5 +1,6 @@
 package io.culver.imap.store;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.EmailId;
 import io.culver.model.MailboxId;
 import io.culver.model.ThreadId;
@@ -19,9 +20,11 @@ public interface EmailChanges {
     record Added(EmailId id, ThreadId thread) {}
 
     /** Returns the emails that were refused. */
+    @CanIgnoreReturnValue
     Map<EmailId, SetError> set(List<EmailPatch> patches);
 
     /** Makes all edits or none. Returns the mailbox that it has created. */
+    @CanIgnoreReturnValue
     Optional<MailboxId> edit(List<MailboxEdit> edits);
 
     /** For a retry, the message is written again. */

@@ -1,5 +1,6 @@
 package io.culver.imap.store;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.ContentRange;
 import io.culver.model.CopyResult;
 import io.culver.model.EmailId;
@@ -119,6 +120,7 @@ public interface OpenMailbox {
      *
      * @param unchangedSince excludes messages that changed after this mod-sequence. RFC 7162 §3.1.3
      */
+    @CanIgnoreReturnValue
     default StoreResult store(UidSet uids, FlagChange change, Optional<ModSeq> unchangedSince) {
         return store(uids, change, unchangedSince, AfterStore.NOTHING).result();
     }
@@ -134,6 +136,7 @@ public interface OpenMailbox {
     record Stored(StoreResult result, Optional<MessageRows> rows) {}
 
     /** Removes those of the messages that have \Deleted. */
+    @CanIgnoreReturnValue
     default ExpungeResult expunge(UidSet uids) {
         return expunge(uids, Optional.empty());
     }

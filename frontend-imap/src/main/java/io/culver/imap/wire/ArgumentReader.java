@@ -1,5 +1,6 @@
 package io.culver.imap.wire;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.imap.wire.MessageSet.Range;
 import io.culver.mime.Charsets;
 import io.culver.model.Flag;
@@ -111,12 +112,12 @@ public final class ArgumentReader extends CommandCursor {
     }
 
     public ArgumentReader space() {
-        var _ = token(' ', "space");
+        token(' ', "space");
         return this;
     }
 
     public ArgumentReader open() {
-        var _ = token('(', "(");
+        token('(', "(");
         if (++depth > MAX_DEPTH) {
             throw error("fewer nested parentheses");
         }
@@ -131,7 +132,7 @@ public final class ArgumentReader extends CommandCursor {
 
     /** Closes a parenthesis that was not read by {@link #open}. */
     public void closeUncounted() {
-        var _ = token(')', ")");
+        token(')', ")");
     }
 
     /** Elements in parentheses, separated by spaces; may be empty. */
@@ -148,6 +149,7 @@ public final class ArgumentReader extends CommandCursor {
         return elements;
     }
 
+    @CanIgnoreReturnValue
     public String atom() {
         return take(Characters::isAtomChar, "atom");
     }

@@ -1,5 +1,6 @@
 package io.culver.imap.wire;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -68,6 +69,7 @@ abstract sealed class CommandCursor permits ArgumentReader {
         at = text.length();
     }
 
+    @CanIgnoreReturnValue
     final CommandCursor token(char c, String name) {
         if (!accept(c)) {
             throw error(name);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.imap.host.CulverHost;
 import io.culver.imap.limits.Timeouts;
 import io.culver.model.Network;
@@ -52,6 +53,7 @@ class ConnectionLimitsTest {
         return client;
     }
 
+    @CanIgnoreReturnValue
     private ImapClient loggedIn(CulverHost host) {
         ImapClient client = greeted(host);
         host.login(client);
@@ -97,8 +99,8 @@ class ConnectionLimitsTest {
     void limitsConnectionsPerUser() {
         try (CulverHost host = host(new Config().connectionsPerUser(3).build())) {
             ImapClient first = loggedIn(host);
-            var _ = loggedIn(host);
-            var _ = loggedIn(host);
+            loggedIn(host);
+            loggedIn(host);
             ImapClient fourth = greeted(host);
             String refused = fourth.login(host.login(), CulverHost.PASSWORD).status();
             assertTrue(refused.startsWith("NO [UNAVAILABLE]"), refused);

@@ -52,7 +52,7 @@ class HostileLoginTest {
     void assertServesOthers() {
         client.close();
         try (ImapClient other = HOST.connect()) {
-            var _ = other.read();
+            other.read();
             HOST.login(other);
             other.command("SELECT INBOX").orThrow();
         }
@@ -83,7 +83,7 @@ class HostileLoginTest {
             })
     void acceptsOnlyBase64(String response) {
         try (ImapClient other = HOST.connect()) {
-            var _ = other.read();
+            other.read();
             other.sendLine("o AUTHENTICATE PLAIN");
             assertTrue(other.read().isContinuation());
             client.sendLine("a AUTHENTICATE PLAIN");

@@ -243,7 +243,7 @@ class LoggedLoginsTest {
     @Test
     void logsAPasswordWithoutTls() {
         try (ImapClient client = host.connect()) {
-            var _ = client.read();
+            client.read();
             assertFalse(client.login(USER, CulverHost.PASSWORD).isOk());
         }
         assertEquals("TLS is required", fields(events.last()).get("event.reason"));

@@ -229,7 +229,7 @@ class BrokenWatchTest {
 
     private static ImapClient selected() {
         ImapClient client = HOST.connect();
-        var _ = client.read();
+        client.read();
         HOST.login(client);
         client.command("SELECT INBOX").orThrow();
         return client;

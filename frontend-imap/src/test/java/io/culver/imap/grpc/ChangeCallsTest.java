@@ -55,7 +55,7 @@ class ChangeCallsTest {
     private ImapClient session() {
         ImapClient client = HOST.connect();
         clients.add(client);
-        var _ = client.read();
+        client.read();
         HOST.login(client);
         return client;
     }

@@ -33,7 +33,7 @@ class DamagedStoreTest {
 
     private void begin() {
         client = host.connect();
-        var _ = client.read();
+        client.read();
         host.login(client);
     }
 

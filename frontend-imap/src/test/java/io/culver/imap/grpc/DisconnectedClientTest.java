@@ -50,7 +50,7 @@ class DisconnectedClientTest {
     void fillMailbox() {
         host.newAccount();
         client = host.connect();
-        var _ = client.read();
+        client.read();
         host.login(client);
         client.append("INBOX", "Subject: x\r\n\r\ny".getBytes(StandardCharsets.US_ASCII)).orThrow();
         client.command("SELECT INBOX").orThrow();

@@ -42,7 +42,7 @@ class ForgottenOperationTest {
 
     private static ImapClient loggedIn() {
         ImapClient client = HOST.connect();
-        var _ = client.read();
+        client.read();
         HOST.login(client);
         return client;
     }

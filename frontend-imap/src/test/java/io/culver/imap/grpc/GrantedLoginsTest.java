@@ -115,7 +115,7 @@ class GrantedLoginsTest {
         List<SessionEndReason> ends = new CopyOnWriteArrayList<>();
         GrantedLogin first = login("first", "password");
         GrantedLogin second = login("second", "password");
-        var _ = logins.begin(first, "1", ends::add);
+        logins.begin(first, "1", ends::add);
         var open = logins.begin(second, "2", ends::add);
         eventually(() -> renewed.contains(first) && renewed.contains(second));
         open.close();
@@ -137,18 +137,18 @@ class GrantedLoginsTest {
         logins.end(filter, SessionEndReason.NEW_PASSWORD);
 
         List<SessionEndReason> ends = new ArrayList<>();
-        var _ = logins.begin(byOther, "2", ends::add);
+        logins.begin(byOther, "2", ends::add);
         assertEquals(List.of(), ends);
-        var _ = logins.begin(byPassword, "1", ends::add);
+        logins.begin(byPassword, "1", ends::add);
         assertEquals(List.of(SessionEndReason.NEW_PASSWORD), ends);
-        var _ = logins.begin(login("third", "password"), "3", ends::add);
+        logins.begin(login("third", "password"), "3", ends::add);
         assertEquals(1, ends.size());
     }
 
     @Test
     void listsAllLoginsPageByPage() {
         for (int i = 0; i < 1_200; i++) {
-            var _ = logins.begin(login("token", "password"), "session-" + i, _ -> {});
+            logins.begin(login("token", "password"), "session-" + i, _ -> {});
         }
         Set<String> names = ConcurrentHashMap.newKeySet();
         long after = 0;
@@ -177,7 +177,7 @@ class GrantedLoginsTest {
                             "ada",
                             grant(ByteString.copyFromUtf8("token")),
                             System.nanoTime());
-            var _ = logins.begin(login, Integer.toString(i), _ -> {});
+            logins.begin(login, Integer.toString(i), _ -> {});
         }
         Set<DomainName> own = Set.of(new DomainName("a.example"));
 

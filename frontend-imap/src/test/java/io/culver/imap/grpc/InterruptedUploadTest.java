@@ -38,7 +38,7 @@ class InterruptedUploadTest {
         host.newAccount();
         host.node().cuts().cut(MessagesGrpc.getAppendMethod(), cut);
         try (ImapClient client = host.connect()) {
-            var _ = client.read();
+            client.read();
             host.login(client);
             Response response = client.append("INBOX", message());
             String status =

@@ -36,7 +36,7 @@ class LoginCallsTest {
 
     private static String logIn(CulverHost host, String user, String password) {
         try (ImapClient client = host.connect()) {
-            var _ = client.read();
+            client.read();
             return client.login(user, password).status();
         }
     }
@@ -95,7 +95,7 @@ class LoginCallsTest {
                 ImapClient client = host.connect()) {
             failTwice(host);
             long hashes = host.hashes();
-            var _ = client.read();
+            client.read();
             client.sendLine("a LOGIN " + host.login() + " \"" + CulverHost.PASSWORD + '"');
             eventually(() -> host.results("login", "postponed") == 1);
             assertEquals(hashes, host.hashes());
@@ -130,7 +130,7 @@ class LoginCallsTest {
 
     private static void session(CulverHost host, String... commands) {
         try (ImapClient client = host.connect()) {
-            var _ = client.read();
+            client.read();
             host.login(client);
             for (String command : commands) {
                 client.command(command).orThrow();

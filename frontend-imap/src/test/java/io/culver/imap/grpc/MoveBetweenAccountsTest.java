@@ -63,7 +63,7 @@ class MoveBetweenAccountsTest {
 
     private ImapClient logIn() {
         ImapClient connected = host.connect();
-        var _ = connected.read();
+        connected.read();
         host.login(connected);
         return connected;
     }
@@ -89,7 +89,7 @@ class MoveBetweenAccountsTest {
     void keepsTheMessageIfNoNodeIsLeft(MethodDescriptor<?, ?> step, Cut cut) {
         host.node().cuts().cut(step, cut);
         try {
-            var _ = client.command("MOVE 1 " + shared);
+            client.command("MOVE 1 " + shared);
         } catch (UncheckedIOException disconnected) { // the outcome of the step is unknown
             client.close();
             client = logIn();

@@ -36,7 +36,7 @@ class SearchServiceDownTest {
     void fillMailbox() {
         host.newAccount();
         client = host.connect();
-        var _ = client.read();
+        client.read();
         host.login(client);
         append("first");
         append("second");

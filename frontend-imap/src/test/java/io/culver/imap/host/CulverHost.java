@@ -264,69 +264,63 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
         account = IdCodec.encode(node.addAccount(new LoginName(login())));
         var mailboxes = MailboxesGrpc.newBlockingStub(mailbox);
         for (String name : FIRST_MAILBOXES) {
-            var _ =
-                    mailboxes.create(
-                            CreateRequest.newBuilder()
-                                    .setAccountId(account)
-                                    .setOpId(newOp())
-                                    .setName(name)
-                                    .build());
+            mailboxes.create(
+                    CreateRequest.newBuilder()
+                            .setAccountId(account)
+                            .setOpId(newOp())
+                            .setName(name)
+                            .build());
         }
         for (String name : FIRST_MAILBOXES.subList(1, FIRST_MAILBOXES.size())) {
-            var _ =
-                    mailboxes.delete(
-                            DeleteRequest.newBuilder()
-                                    .setAccountId(account)
-                                    .setOpId(newOp())
-                                    .setName(name)
-                                    .build());
+            mailboxes.delete(
+                    DeleteRequest.newBuilder()
+                            .setAccountId(account)
+                            .setOpId(newOp())
+                            .setName(name)
+                            .build());
         }
-        var _ =
-                mailboxes.subscribe(
-                        SubscribeRequest.newBuilder()
-                                .setAccountId(account)
-                                .setOpId(newOp())
-                                .setName("INBOX")
-                                .build());
+        mailboxes.subscribe(
+                SubscribeRequest.newBuilder()
+                        .setAccountId(account)
+                        .setOpId(newOp())
+                        .setName("INBOX")
+                        .build());
     }
 
     /** Creates a mailbox in the newest account, as an import does. */
     public void importMailbox(String name, SpecialUse use) {
-        var _ =
-                MailboxesGrpc.newBlockingStub(mailbox)
-                        .create(
-                                CreateRequest.newBuilder()
-                                        .setAccountId(account)
-                                        .setOpId(newOp())
-                                        .setName(name)
-                                        .setUse(MailboxCodec.encode(Optional.of(use)))
-                                        .build());
+        MailboxesGrpc.newBlockingStub(mailbox)
+                .create(
+                        CreateRequest.newBuilder()
+                                .setAccountId(account)
+                                .setOpId(newOp())
+                                .setName(name)
+                                .setUse(MailboxCodec.encode(Optional.of(use)))
+                                .build());
     }
 
     /** Sets annotations of the newest account, as an operator does. */
     public void annotate(Map<AnnotationName, Optional<Octets>> changes) {
-        var _ =
-                MailboxesGrpc.newBlockingStub(mailbox)
-                        .setMetadata(
-                                SetMetadataRequest.newBuilder()
-                                        .setAccountId(account)
-                                        .setOpId(newOp())
-                                        .addAllAnnotations(AnnotationCodec.encodeChanges(changes))
-                                        .build());
+        MailboxesGrpc.newBlockingStub(mailbox)
+                .setMetadata(
+                        SetMetadataRequest.newBuilder()
+                                .setAccountId(account)
+                                .setOpId(newOp())
+                                .addAllAnnotations(AnnotationCodec.encodeChanges(changes))
+                                .build());
     }
 
     /** Makes so many changes to the newest account that it forgets earlier operations. */
     public void forgetOperations() {
         for (int i = 0; i <= MailboxLimits.REMEMBERED_OPERATIONS; i++) {
-            var _ =
-                    MailboxesGrpc.newBlockingStub(mailbox)
-                            .subscribe(
-                                    SubscribeRequest.newBuilder()
-                                            .setAccountId(account)
-                                            .setOpId(newOp())
-                                            .setName("elsewhere")
-                                            .setSubscribed(i % 2 == 0)
-                                            .build());
+            MailboxesGrpc.newBlockingStub(mailbox)
+                    .subscribe(
+                            SubscribeRequest.newBuilder()
+                                    .setAccountId(account)
+                                    .setOpId(newOp())
+                                    .setName("elsewhere")
+                                    .setSubscribed(i % 2 == 0)
+                                    .build());
         }
     }
 
@@ -365,7 +359,7 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
                         .setAccountId(IdCodec.encode(idOf(login)))
                         .setOpId(newOp())
                         .setName(name);
-        var _ = MailboxesGrpc.newBlockingStub(mailbox).create(request.build());
+        MailboxesGrpc.newBlockingStub(mailbox).create(request.build());
     }
 
     private Accounts directory() {

@@ -63,7 +63,7 @@ class BoundedMemoryTest {
     private ImapClient loggedIn() {
         ImapClient client = HOST.connect();
         clients.add(client);
-        var _ = client.read();
+        client.read();
         HOST.login(client);
         return client;
     }
@@ -153,7 +153,7 @@ class BoundedMemoryTest {
         List<ImapClient> idling = loggedIn(300);
         for (ImapClient client : idling) {
             client.command("SELECT INBOX").orThrow();
-            var _ = client.idle();
+            client.idle();
         }
         int changes = 200;
         for (int i = 0; i < changes; i++) {

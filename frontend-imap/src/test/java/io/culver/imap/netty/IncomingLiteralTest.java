@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.imap.base.append.Append;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
@@ -59,6 +60,7 @@ class IncomingLiteralTest {
         channel.runPendingTasks();
     }
 
+    @CanIgnoreReturnValue
     private Thread read(LiteralStream message) {
         Thread reader =
                 Thread.ofPlatform()
@@ -83,7 +85,7 @@ class IncomingLiteralTest {
 
     @Test
     void aSmallMessageWakesItsReaderOnceHoweverSlowlyItArrives() throws Exception {
-        var _ = read(announce(FrontendLimits.STREAM_PIECE + "+"));
+        read(announce(FrontendLimits.STREAM_PIECE + "+"));
         for (int i = 0; i < 64; i++) {
             pass(59);
             send("x".repeat(FrontendLimits.STREAM_PIECE / 64));
@@ -110,7 +112,7 @@ class IncomingLiteralTest {
         LiteralStream message = announce("3+");
         send(sent);
         pass(600);
-        var _ = read(message);
+        read(message);
         pass(59);
         assertFalse(waits.isDone());
         pass(1);

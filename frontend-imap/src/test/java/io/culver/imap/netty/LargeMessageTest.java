@@ -41,7 +41,7 @@ class LargeMessageTest {
     private static void assertReturnedUnchanged(byte[] message, CulverHost host) {
         host.newAccount();
         try (ImapClient client = host.connect()) {
-            var _ = client.read();
+            client.read();
             host.login(client);
             client.append("INBOX", message).orThrow();
             client.command("SELECT INBOX").orThrow();

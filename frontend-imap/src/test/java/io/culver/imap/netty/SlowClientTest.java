@@ -48,7 +48,7 @@ class SlowClientTest {
 
     private static ImapClient loggedIn(CulverHost host) {
         ImapClient client = ImapClient.connectTlsTrustingAll(host.tlsAddress());
-        var _ = client.read();
+        client.read();
         host.login(client);
         return client;
     }
@@ -95,8 +95,8 @@ class SlowClientTest {
         try (CulverHost host = host(timeouts)) {
             try (ImapClient plain = host.connect();
                     ImapClient tls = ImapClient.connectTlsTrustingAll(host.tlsAddress())) {
-                var _ = plain.read();
-                var _ = tls.read();
+                plain.read();
+                tls.read();
                 dribblesUntil("* BYE Login timed out", plain);
                 dribblesUntil("* BYE Login timed out", tls);
             }
@@ -215,7 +215,7 @@ class SlowClientTest {
             }
             client.sendLine("a FETCH 1:* BODY.PEEK[]");
             for (int i = 0; i < 1024; i++) {
-                var _ = client.read();
+                client.read();
                 LockSupport.parkNanos(i < 200 ? TICK.toNanos() : 0);
             }
             assertEquals(0, host.hits("stall"));

@@ -58,7 +58,7 @@ class Pop3Test {
     void addAccount() {
         host.newAccount();
         imap = host.connect();
-        var _ = imap.read();
+        imap.read();
         host.login(imap);
     }
 

@@ -48,7 +48,7 @@ class CommandFuzzTest {
 
     private static ImapClient connect() {
         ImapClient client = HOST.connect();
-        var _ = client.read();
+        client.read();
         return client;
     }
 

@@ -87,7 +87,7 @@ class DrainTest {
         try {
             while (true) {
                 ImapClient client = ImapClient.connect(server);
-                var _ = client.read();
+                client.read();
                 clients.add(client);
                 greeted.countDown();
             }
@@ -98,7 +98,7 @@ class DrainTest {
 
     private static ImapClient selected(CulverHost host) {
         ImapClient client = host.connect();
-        var _ = client.read();
+        client.read();
         host.login(client);
         client.command("SELECT INBOX").orThrow();
         return client;

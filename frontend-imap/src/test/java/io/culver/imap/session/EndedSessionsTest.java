@@ -41,7 +41,7 @@ class EndedSessionsTest {
 
     private ImapClient loggedIn() {
         ImapClient client = host.connect();
-        var _ = client.read();
+        client.read();
         host.login(client);
         return client;
     }
@@ -69,7 +69,7 @@ class EndedSessionsTest {
         }
         assertTrue(busy.readsEnd());
         try (ImapClient again = host.connect()) {
-            var _ = again.read();
+            again.read();
             again.login(host.login(), NEW_PASSWORD).orThrow();
             again.command("LIST \"\" *").orThrow();
         }
@@ -87,7 +87,7 @@ class EndedSessionsTest {
                         AppPassword.Access.of(false, false, false));
         var secret = new String(passwords.add(account, terms).reveal(), StandardCharsets.UTF_8);
         ImapClient phone = host.connect();
-        var _ = phone.read();
+        phone.read();
         phone.login(host.login(), secret).orThrow();
         ImapClient other = loggedIn();
 

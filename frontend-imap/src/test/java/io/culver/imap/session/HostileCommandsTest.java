@@ -47,7 +47,7 @@ class HostileCommandsTest {
 
     private static ImapClient connect() {
         ImapClient client = HOST.connect();
-        var _ = client.read();
+        client.read();
         HOST.login(client);
         return client;
     }

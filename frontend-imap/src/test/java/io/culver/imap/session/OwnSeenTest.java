@@ -68,7 +68,7 @@ class OwnSeenTest {
     private ImapClient logIn() {
         ImapClient client = host.connect();
         clients.add(client);
-        var _ = client.read();
+        client.read();
         host.login(client);
         return client;
     }

@@ -127,7 +127,7 @@ class RightsMatrixTest {
 
     private static ImapClient logIn() {
         ImapClient client = host.connect();
-        var _ = client.read();
+        client.read();
         host.login(client);
         client.append("INBOX", MAIL).orThrow();
         return client;

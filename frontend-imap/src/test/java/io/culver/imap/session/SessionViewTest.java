@@ -86,7 +86,7 @@ class SessionViewTest {
 
     private static ImapClient connect() {
         ImapClient client = HOST.connect();
-        var _ = client.read();
+        client.read();
         HOST.login(client);
         return client;
     }

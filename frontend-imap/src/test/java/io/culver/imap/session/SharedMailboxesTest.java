@@ -61,7 +61,7 @@ class SharedMailboxesTest {
     private static ImapClient newUser() {
         host.newAccount();
         ImapClient client = host.connect();
-        var _ = client.read();
+        client.read();
         host.login(client);
         return client;
     }
@@ -350,7 +350,7 @@ class SharedMailboxesTest {
         assertEquals("* 2 EXISTS", guest.read().text());
         assertTrue(guest.read().text().endsWith(" RECENT"));
         try (ImapClient other = host.connect()) {
-            var _ = other.read();
+            other.read();
             host.login(other);
             other.append("INBOX", MAIL).orThrow();
             assertTrue(guest.read().startsWith("* STATUS INBOX (MESSAGES 1 "));
@@ -362,7 +362,7 @@ class SharedMailboxesTest {
     void aRevokedRightEndsTheSelection() {
         share("INBOX", "lr");
         guest.command("SELECT " + shared + "/INBOX\"").orThrow();
-        var _ = guest.idle();
+        guest.idle();
         owner.command("DELETEACL INBOX " + guestLogin).orThrow();
         assertEquals("* BYE Selected mailbox was deleted or reset", guest.read().text());
         assertTrue(guest.readsEnd());

@@ -52,7 +52,7 @@ class SharedNotificationsTest {
 
     private static ImapClient logIn() {
         ImapClient client = host.connect();
-        var _ = client.read();
+        client.read();
         host.login(client);
         return client;
     }

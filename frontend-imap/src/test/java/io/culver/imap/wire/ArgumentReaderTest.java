@@ -164,7 +164,7 @@ class ArgumentReaderTest {
     @CsvSource({"a b,true", "a  b,true", "a,false", "'a ',false"})
     void skipsSpacesOnlyBeforeAnArgument(String line, boolean hasArgument) {
         ArgumentReader in = reader(line);
-        var _ = in.atom();
+        in.atom();
         assertEquals(hasArgument, in.accept(' '));
         assertEquals(!hasArgument, in.isAtEnd());
     }

@@ -1,6 +1,7 @@
 package io.culver.jmap.core;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.util.Map;
@@ -44,6 +45,7 @@ public final class MethodError extends RuntimeException {
     }
 
     /** Runs a step for which some refusals have types of their own. */
+    @CanIgnoreReturnValue
     public static <T> T naming(Map<MailError, String> types, Supplier<T> step) {
         try {
             return step.get();

@@ -31,9 +31,7 @@ public final class BlobMethods {
         Given id = call.arguments().get("fromAccountId");
         AccountEmails account = call.request().account(id, "fromAccountNotFound");
         var from = new MailCall(call.arguments(), account, call.request());
-        var _ =
-                MethodError.naming(
-                        Map.of(MailError.NO_SUCH_ACCOUNT, "fromAccountNotFound"), from::state);
+        MethodError.naming(Map.of(MailError.NO_SUCH_ACCOUNT, "fromAccountNotFound"), from::state);
         return from;
     }
 

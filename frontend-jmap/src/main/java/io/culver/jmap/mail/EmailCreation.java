@@ -154,7 +154,7 @@ record EmailCreation(MailCall call, EmailChanges changes) {
         var results = new SetCall(call.arguments(), argument, call.request().chain());
         results.createEach(create);
         if (!changes.hasBegun()) {
-            var _ = changes.set(List.of());
+            changes.set(List.of());
         }
         return call.changed(changes.oldState(), call.state(), results);
     }

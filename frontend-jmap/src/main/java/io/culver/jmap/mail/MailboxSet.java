@@ -2,6 +2,7 @@ package io.culver.jmap.mail;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.imap.store.EmailChanges;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
@@ -66,7 +67,7 @@ final class MailboxSet {
             }
         }
         if (!changes.hasBegun()) {
-            var _ = changes.edit(List.of());
+            changes.edit(List.of());
         }
         String state = call.mailboxes().state();
         Map<String, ObjectNode> after =
@@ -91,6 +92,7 @@ final class MailboxSet {
         }
     }
 
+    @CanIgnoreReturnValue
     private Optional<MailboxId> commit(List<MailboxEdit> edits) {
         return call.mailboxes().edit(changes, edits);
     }
@@ -141,7 +143,7 @@ final class MailboxSet {
 
     private void destroy(String id) {
         MailboxId mailbox = ObjectIds.mailbox(id).orElseThrow(SetError::notFound);
-        var _ = commit(List.of(MailboxEdit.destroying(mailbox, removesEmails)));
+        commit(List.of(MailboxEdit.destroying(mailbox, removesEmails)));
         destroyed.add(id);
         results.destroyed(id);
     }
@@ -184,7 +186,7 @@ final class MailboxSet {
         List<MailboxEdit> edits = new ArrayList<>();
         patches.forEach(
                 (id, patch) -> edits.add(edit(ObjectIds.mailbox(id), differences(id, patch))));
-        var _ = commit(edits);
+        commit(edits);
         patches.forEach((id, patch) -> {
             updated.put(id, patch.json());
             results.updated(id, Ijson.object());

@@ -3,6 +3,7 @@ package io.culver.jmap.user;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.imap.store.Account;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
@@ -126,14 +127,13 @@ public final class Identities {
         });
         results.updateEach((id, patch) -> {
             ObjectNode old = find(id);
-            var _ =
-                    store(
-                            identity(
-                                    id,
-                                    old.path("email").asText(),
-                                    old.deepCopy()
-                                            .retain(MUTABLE.split(" ", -1))
-                                            .setAll(patch.differences(old))));
+            store(
+                    identity(
+                            id,
+                            old.path("email").asText(),
+                            old.deepCopy()
+                                    .retain(MUTABLE.split(" ", -1))
+                                    .setAll(patch.differences(old))));
             return Ijson.object();
         });
         results.destroyEach(id -> {
@@ -153,6 +153,7 @@ public final class Identities {
         return addresses.stream().filter(given::equalsIgnoreCase).findAny().orElse(given);
     }
 
+    @CanIgnoreReturnValue
     private ObjectNode store(ObjectNode identity) {
         String id = identity.path("id").asText();
         if (all.values().stream()

@@ -2,6 +2,7 @@ package io.culver.lmtp.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.lmtp.auth.Outcome.Kind;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -94,6 +95,7 @@ final class Login {
         }
     }
 
+    @CanIgnoreReturnValue
     private String challenge(String text) {
         return challenges.apply(Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
     }
@@ -120,14 +122,14 @@ final class Login {
         claim.finalChallenge()
                 .apply(identity)
                 .ifPresent(text -> {
-                    var _ = challenge(text);
+                    challenge(text);
                 });
         return Outcome.of(identity);
     }
 
     private void reportError(String text) {
         try {
-            var _ = challenge(text);
+            challenge(text);
         } catch (EndedException _) {
             // The login has failed, whatever the client does.
         }

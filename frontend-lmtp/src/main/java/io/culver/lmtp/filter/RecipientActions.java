@@ -180,14 +180,13 @@ final class RecipientActions {
     /** Stores a message to the user in INBOX. Simultaneous deliveries store one for each key. */
     void storeNotice(String key, byte[] notice) {
         OpId id = id(account() + " notice " + key);
-        var _ =
-                store.store(
-                        account(),
-                        MailboxName.INBOX,
-                        Flags.NONE,
-                        id,
-                        new ShortContent(notice),
-                        Optional.empty());
+        store.store(
+                account(),
+                MailboxName.INBOX,
+                Flags.NONE,
+                id,
+                new ShortContent(notice),
+                Optional.empty());
     }
 
     void remember(Map<String, Duration> seen) {

@@ -161,7 +161,7 @@ public final class GrpcMailStore implements MailStore {
                         .setUse(MailboxCodec.encode(use))
                         .setSubscribe(true);
         try {
-            var _ = calls.change(request, it -> mailboxes(account).create(it.build()));
+            calls.change(request, it -> mailboxes(account).create(it.build()));
         } catch (MailException refusal) {
             refusal.rethrowUnless(MailError.ALREADY_EXISTS);
         }
@@ -184,7 +184,7 @@ public final class GrpcMailStore implements MailStore {
                     request.addSeenBuilder()
                             .setKey(it.getKey())
                             .setSeconds((int) it.getValue().toSeconds()));
-            var _ = calls.read(() -> filters(account).remember(request.build()));
+            calls.read(() -> filters(account).remember(request.build()));
         }
     }
 
@@ -196,7 +196,7 @@ public final class GrpcMailStore implements MailStore {
                         .setOnlyIfNew(true);
         request.addSeenBuilder().setKey(key).setSeconds((int) time.toSeconds());
         try {
-            var _ = calls.change(request, it -> filters(account).remember(it.build()));
+            calls.change(request, it -> filters(account).remember(it.build()));
             return true;
         } catch (MailException refusal) {
             refusal.rethrowUnless(MailError.ALREADY_EXISTS);

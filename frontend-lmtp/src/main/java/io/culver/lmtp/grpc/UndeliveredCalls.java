@@ -25,16 +25,15 @@ final class UndeliveredCalls {
 
     static void note(Nodes nodes, AccountId account, Undelivered mail) {
         try {
-            var _ =
-                    Calls.within(PATIENCE, FiltersGrpc.newBlockingStub(nodes.of(account)))
-                            .noteUndelivered(
-                                    NoteUndeliveredRequest.newBuilder()
-                                            .setAccountId(IdCodec.encode(account))
-                                            .setReason(mail.reason().name())
-                                            .setFrom(mail.from())
-                                            .setSubject(mail.subject())
-                                            .setMessageId(mail.messageId())
-                                            .build());
+            Calls.within(PATIENCE, FiltersGrpc.newBlockingStub(nodes.of(account)))
+                    .noteUndelivered(
+                            NoteUndeliveredRequest.newBuilder()
+                                    .setAccountId(IdCodec.encode(account))
+                                    .setReason(mail.reason().name())
+                                    .setFrom(mail.from())
+                                    .setSubject(mail.subject())
+                                    .setMessageId(mail.messageId())
+                                    .build());
         } catch (StatusRuntimeException | MailException failure) {
             log.atDebug()
                     .setCause(failure)

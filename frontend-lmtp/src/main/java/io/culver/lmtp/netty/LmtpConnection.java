@@ -198,7 +198,7 @@ final class LmtpConnection extends ChannelInboundHandlerAdapter implements Clien
 
     private byte[] next() {
         if (received.isEmpty()) {
-            var _ = channel.read();
+            channel.read();
         }
         try {
             return received.take();

@@ -88,7 +88,7 @@ final class IncomingMessage implements Content, AutoCloseable {
                 file = target;
             }
             while (octets.hasRemaining()) {
-                var _ = target.write(octets);
+                target.write(octets);
             }
         } catch (IOException e) {
             log.atWarn()

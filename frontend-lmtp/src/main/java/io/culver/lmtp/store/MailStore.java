@@ -1,5 +1,6 @@
 package io.culver.lmtp.store;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.AccountId;
 import io.culver.model.FiledMessage;
 import io.culver.model.Flags;
@@ -38,6 +39,7 @@ public interface MailStore {
      *     email
      * @return absent if the call was settled afterwards
      */
+    @CanIgnoreReturnValue
     Optional<FiledMessage> store(
             AccountId account,
             MailboxName mailbox,

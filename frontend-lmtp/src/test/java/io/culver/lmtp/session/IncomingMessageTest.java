@@ -39,7 +39,7 @@ class IncomingMessageTest {
 
             assertEquals(452, assertThrows(RefusedException.class, late::end).reply().code());
             half.write(octets, octets.length / 2);
-            var _ = half.end();
+            half.end();
             assertEquals(octets.length, half.beginning().length);
         }
         assertEquals(2 * LmtpLimits.IN_MEMORY, memory.availablePermits());
@@ -54,7 +54,7 @@ class IncomingMessageTest {
         var directories = PrivateFiles.createDirectories(directory.resolve("incoming"));
         try (var message = begin(directories)) {
             message.write(octets, size);
-            var _ = message.end();
+            message.end();
 
             var pieces = new ByteArrayOutputStream();
             message.read(pieces::writeBytes);

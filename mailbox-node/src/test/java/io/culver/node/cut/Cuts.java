@@ -4,6 +4,7 @@ import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.limits.IntentLimits;
 import io.culver.accounts.store.AccountSections;
 import io.culver.model.MailError;
@@ -116,10 +117,10 @@ final class Cuts {
                 scene.operation.at(world, world.first);
             }
             if (runs > 1) {
-                var _ = attempt(scene.operation, world, world.second);
+                attempt(scene.operation, world, world.second);
             }
             if (withSequel) {
-                var _ = attempt(scene.sequel, world, world.second);
+                attempt(scene.sequel, world, world.second);
             }
             return pictures(world);
         }
@@ -137,6 +138,7 @@ final class Cuts {
         return all;
     }
 
+    @CanIgnoreReturnValue
     private static Optional<MailException> attempt(Step step, World world, CutNode node) {
         try {
             step.at(world, node);
@@ -205,7 +207,7 @@ final class Cuts {
         if (repeats) {
             if (repeat(world).filter(MailException::isTemporary).isPresent()) {
                 world.clock.advance(IntentLimits.ABANDONED.multipliedBy(3));
-                var _ = repeat(world);
+                repeat(world);
             }
             return afterRepetition();
         }
@@ -227,9 +229,9 @@ final class Cuts {
             world.ship(); // it is refused while the standby is behind
         }
         if (repeats) {
-            var _ = repeat(world);
+            repeat(world);
         }
-        var _ = attempt(scene.sequel, world, world.second);
+        attempt(scene.sequel, world, world.second);
         return repeats ? afterRepetition() : List.of(0, 1);
     }
 
@@ -237,7 +239,7 @@ final class Cuts {
         boolean isDone = repeat(world).filter(MailException::isTemporary).isEmpty();
         world.knife.wake();
         if (assertDoesNotThrow(() -> request.get()).isPresent() && !isDone) {
-            var _ = repeat(world);
+            repeat(world);
         }
         return afterRepetition();
     }
@@ -246,6 +248,7 @@ final class Cuts {
      * A node that waits for another one reads the same row again and again. It gives up at once
      * here.
      */
+    @CanIgnoreReturnValue
     private Optional<MailException> repeat(World world) {
         var reads = new AtomicInteger();
         world.onSecond =

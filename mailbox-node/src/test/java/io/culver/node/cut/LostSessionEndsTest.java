@@ -48,10 +48,9 @@ class LostSessionEndsTest extends WorldFixture {
 
     private void assertEndsByNewPassword(Octets token, String account) {
         Octets renewed = renew(token).orElseThrow();
-        var _ =
-                dieAt(
-                        "GrantRecords.add",
-                        "account password {account:%s, password:$new}".formatted(account));
+        dieAt(
+                "GrantRecords.add",
+                "account password {account:%s, password:$new}".formatted(account));
         assertEquals(Optional.empty(), renew(renewed));
     }
 

@@ -135,13 +135,12 @@ final class MailScenes {
 
     /** As the command does it. */
     private static void move(World world, CutNode node) {
-        var _ =
-                new AccountMoves(new RemoteService(node.channel))
-                        .moveTo(
-                                new RemoteService(world.otherSite().channel),
-                                World.ADA,
-                                new AccountMoves.Terms(false, false, true),
-                                _ -> {});
+        new AccountMoves(new RemoteService(node.channel))
+                .moveTo(
+                        new RemoteService(world.otherSite().channel),
+                        World.ADA,
+                        new AccountMoves.Terms(false, false, true),
+                        _ -> {});
     }
 
     /**

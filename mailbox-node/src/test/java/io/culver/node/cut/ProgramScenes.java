@@ -108,13 +108,12 @@ final class ProgramScenes {
     }
 
     private static void createAndSubscribe(World world, CutNode node) {
-        var _ =
-                mailboxes(world, node)
-                        .create(
-                                ofAda(world, CreateRequest.newBuilder())
-                                        .setName("Lists")
-                                        .setSubscribe(true)
-                                        .build());
+        mailboxes(world, node)
+                .create(
+                        ofAda(world, CreateRequest.newBuilder())
+                                .setName("Lists")
+                                .setSubscribe(true)
+                                .build());
     }
 
     private static void share(World world, CutNode node) {
@@ -125,7 +124,7 @@ final class ProgramScenes {
                         .setIdentifier("anyone")
                         .setChange(SetAclRequest.Change.REPLACE)
                         .setRights("lr");
-        var _ = mailboxes(world, node).setAcl(request.build());
+        mailboxes(world, node).setAcl(request.build());
     }
 
     private static void annotate(World world, CutNode node, AnnotationName name, String value) {
@@ -133,7 +132,7 @@ final class ProgramScenes {
         request.addAnnotationsBuilder()
                 .setName(name.value())
                 .setValue(ByteString.copyFromUtf8(value));
-        var _ = mailboxes(world, node).setMetadata(request.build());
+        mailboxes(world, node).setMetadata(request.build());
     }
 
     static void setSignature(World world, CutNode node) {
@@ -146,15 +145,9 @@ final class ProgramScenes {
 
     static void renameAndDelete(World world, CutNode node) {
         var mailboxes = mailboxes(world, node);
-        var _ =
-                mailboxes.rename(
-                        ofAda(world, RenameRequest.newBuilder())
-                                .setFrom("Sent")
-                                .setTo("Out")
-                                .build());
-        var _ =
-                mailboxes.delete(
-                        ofAda(world, DeleteRequest.newBuilder()).setName("Team/Salaries").build());
+        mailboxes.rename(
+                ofAda(world, RenameRequest.newBuilder()).setFrom("Sent").setTo("Out").build());
+        mailboxes.delete(ofAda(world, DeleteRequest.newBuilder()).setName("Team/Salaries").build());
     }
 
     private static void editMailbox(World world, CutNode node) {
@@ -164,13 +157,13 @@ final class ProgramScenes {
                 .setName("Lists")
                 .setSortOrder(3)
                 .setIsSubscribed(true);
-        var _ = EmailsGrpc.newBlockingStub(session(world, node)).editMailboxes(request.build());
+        EmailsGrpc.newBlockingStub(session(world, node)).editMailboxes(request.build());
     }
 
     private static void setVacation(World world, CutNode node) {
         var request = ofAda(world, SetVacationRequest.newBuilder());
         request.getNoteBuilder().setIsOn(true).setText("Away").setHtml("<p>Away</p>");
-        var _ = JmapUsersGrpc.newBlockingStub(session(world, node)).setVacation(request.build());
+        JmapUsersGrpc.newBlockingStub(session(world, node)).setVacation(request.build());
     }
 
     private static void submit(World world, CutNode node) {

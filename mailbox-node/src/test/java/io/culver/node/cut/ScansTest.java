@@ -101,11 +101,10 @@ class ScansTest {
     /** As rounds do once all nodes are upgraded. */
     private static void markIndexesComplete(World world) {
         for (String index : List.of(DeletionIndex.COMPLETE, "group-index", "alias-index")) {
-            var _ =
-                    world.store
-                            .accounts()
-                            .registry()
-                            .add(new Registry.Row("store", index, Octets.wrap(new byte[] {1})));
+            world.store
+                    .accounts()
+                    .registry()
+                    .add(new Registry.Row("store", index, Octets.wrap(new byte[] {1})));
         }
     }
 }

@@ -57,12 +57,9 @@ class SharedRowsTest {
                         .owners(List.of(SharingRecords.ANYONE), AccountLimits.SHARING_ACCOUNTS));
         assertEquals(
                 Optional.empty(), accounts.caches().groupQuickly(new LoginName("eve@a.example")));
-        var _ =
-                DirectoryGrpc.newBlockingStub(world.second.forFrontEnds())
-                        .findRecipient(
-                                FindRecipientRequest.newBuilder()
-                                        .setAddress(World.ADA.value())
-                                        .build());
+        DirectoryGrpc.newBlockingStub(world.second.forFrontEnds())
+                .findRecipient(
+                        FindRecipientRequest.newBuilder().setAddress(World.ADA.value()).build());
         world.append(world.second, "INBOX", length);
     }
 

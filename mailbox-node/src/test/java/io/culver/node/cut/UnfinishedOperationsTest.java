@@ -80,7 +80,7 @@ class UnfinishedOperationsTest extends WorldFixture {
     @Test
     void anArrivalIsRolledBackOnceNoEarlierNodeCanRepeatIt() {
         world.run(MailScenes.PACK, "account delete {account:$ada}");
-        var _ = dieAt("AccountLog.append", "account unpack {file:$file}");
+        dieAt("AccountLog.append", "account unpack {file:$file}");
         world.peers =
                 List.of(
                         new Peers.Node(
@@ -208,7 +208,7 @@ class UnfinishedOperationsTest extends WorldFixture {
                 "group address add {group:'team@a.example', address:'all@a.example'}",
                 MailScenes.PACK,
                 "account delete {account:$ada}");
-        var _ = dieAt("AccountLog.append", "account unpack {file:$file}");
+        dieAt("AccountLog.append", "account unpack {file:$file}");
         assertEquals(List.of(World.BOB), world.second.core.accounts().recipients().expand(address));
 
         world.pass(Duration.ofMinutes(5));
@@ -221,7 +221,7 @@ class UnfinishedOperationsTest extends WorldFixture {
     @ParameterizedTest
     @ValueSource(strings = {RENAME, "account delete {account:$ada}"})
     void aRepetitionFinishesTheFirstAttemptBeforeItFindsNoAccount(String line) {
-        var _ = dieAt("Registry.delete domain-member", line);
+        dieAt("Registry.delete domain-member", line);
         world.clock.advance(IntentLimits.ABANDONED);
 
         assertEquals(

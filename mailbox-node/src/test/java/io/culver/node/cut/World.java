@@ -291,7 +291,7 @@ final class World implements AutoCloseable {
                                 new MailboxName(mailbox));
         upload.start(new DataSize(text.length), Flags.NONE, Optional.empty());
         upload.write(ByteBuffer.wrap(text));
-        var _ = upload.commit();
+        upload.commit();
     }
 
     /** Logs in as a mail program does, and returns the grant's token. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ abstract class WorldFixture {
     }
 
     /** Lets the first node die at the first such write of an operation. */
+    @CanIgnoreReturnValue
     MailError dieAt(String write, String line) {
         world.knife.aim(1, Fault.DEAD, it -> it.startsWith(write));
         MailError error =

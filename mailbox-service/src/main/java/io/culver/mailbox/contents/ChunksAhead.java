@@ -66,7 +66,7 @@ final class ChunksAhead {
         begun.keySet().retainAll(next);
         Chunk wanted = next.removeFirst();
         for (Chunk chunk : next) {
-            var _ = begun.computeIfAbsent(chunk, _ -> Parallel.begin(threads, () -> get(chunk)));
+            begun.computeIfAbsent(chunk, _ -> Parallel.begin(threads, () -> get(chunk)));
         }
         Future<Octets> read = begun.remove(wanted);
         return read == null ? get(wanted) : Reads.await(read);

@@ -1,5 +1,6 @@
 package io.culver.mailbox.domain;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AnnotationName;
 import io.culver.model.EmailId;
@@ -163,6 +164,7 @@ public final class AccountState {
     }
 
     /** The mailbox of this name. Fails with {@code NO_SUCH_MAILBOX} if there is none. */
+    @CanIgnoreReturnValue
     public MailboxState requireMailbox(MailboxName name) {
         return mailbox(name).orElseThrow(AccountState::noSuchMailbox);
     }

@@ -1,5 +1,6 @@
 package io.culver.mailbox.domain;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.EntryHash;
 import java.util.Optional;
 
@@ -34,12 +35,14 @@ public interface OpenCommit {
      * Decides a request, and adds its entry if it needs one. Fails as the request, or with {@link
      * Full}.
      */
+    @CanIgnoreReturnValue
     Answer add(Request request);
 
     /**
      * The same for what another site has acknowledged, and for a notice of lost mail: no quota
      * applies, and it can set a {@link RescueMark}.
      */
+    @CanIgnoreReturnValue
     Answer addRescued(Request request);
 
     /** Takes back the entries of these steps if they throw. */

@@ -1,5 +1,6 @@
 package io.culver.mailbox.domain;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.Actor;
 import io.culver.model.AnnotationName;
 import io.culver.model.FlagChange;
@@ -85,6 +86,7 @@ public final class Permissions {
     }
 
     /** The mailbox, if the user has all of these rights on it. */
+    @CanIgnoreReturnValue
     public MailboxState require(MailboxName name, Right... needed) {
         return require(state.mailbox(name), AccountState::noSuchMailbox, needed);
     }
@@ -94,6 +96,7 @@ public final class Permissions {
         return require(state.mailbox(id), AccountState::noSuchMailbox, needed);
     }
 
+    @CanIgnoreReturnValue
     private MailboxState require(
             Optional<MailboxState> mailbox, Supplier<MailException> missing, Right... needed) {
         MailboxState found = mailbox.orElseThrow(missing);
@@ -238,7 +241,7 @@ public final class Permissions {
 
     /** Fails with {@code NO_SUCH_TARGET} unless the user may add messages to this mailbox. */
     public void requireTarget(MailboxName name) {
-        var _ = require(state.mailbox(name), MessageDecisions::noSuchTarget, Right.INSERT);
+        require(state.mailbox(name), MessageDecisions::noSuchTarget, Right.INSERT);
     }
 
     /** Checks the nearest mailbox above a new one. RFC 4314 §4 */
@@ -247,7 +250,7 @@ public final class Permissions {
         while (parent.isPresent() && state.mailbox(parent.get()).isEmpty()) {
             parent = parent.get().parent();
         }
-        var _ = require(parent.flatMap(state::mailbox), Permissions::denied, Right.CREATE);
+        require(parent.flatMap(state::mailbox), Permissions::denied, Right.CREATE);
     }
 
     /** STORE succeeds if the user may change one of the flags. RFC 4314 §4 */

@@ -1,5 +1,6 @@
 package io.culver.mailbox.domain;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.Flags;
 import io.culver.model.MessageRow;
@@ -57,7 +58,7 @@ public final class SegmentBuilder {
     /** Adds all messages. Column by column, as each APPEND copies the last segment. */
     SegmentBuilder addAll(Segment from) {
         if (from.count() > 0) {
-            var _ = requireAscending(from.contents().uid(0));
+            requireAscending(from.contents().uid(0));
         }
         int before = count();
         contents.addAll(from.contents());
@@ -67,6 +68,7 @@ public final class SegmentBuilder {
         return expungedAt(from.maxExpungeModSeq().value());
     }
 
+    @CanIgnoreReturnValue
     private long requireAscending(long uid) {
         if (uid <= contents.lastUid()) {
             throw new IllegalArgumentException("uids do not ascend");

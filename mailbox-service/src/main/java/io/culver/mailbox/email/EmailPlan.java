@@ -73,12 +73,10 @@ public abstract class EmailPlan {
      * concerns no single object.
      */
     public Result commit(AccountOwner owner, AccountUse use, Attempt attempt) {
-        var _ =
-                owner.execute(
-                        attempt,
-                        use.actor(),
-                        new Request.Planned(
-                                getClass().getSimpleName(), it -> result = decide(it, use)));
+        owner.execute(
+                attempt,
+                use.actor(),
+                new Request.Planned(getClass().getSimpleName(), it -> result = decide(it, use)));
         Result done = Objects.requireNonNull(result);
         owner.states().keepPresent();
         return done;

@@ -1,5 +1,6 @@
 package io.culver.mailbox.grpc;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.culver.accounts.directory.Groups;
@@ -146,6 +147,7 @@ final class AccountAccess {
     }
 
     /** Executes a change. {@link Permissions} names the right that it needs. */
+    @CanIgnoreReturnValue
     <A extends Answer> A execute(
             ByteString accountId, Message request, Request change, Class<A> kind) {
         AccountUse use = toChange(accountId);

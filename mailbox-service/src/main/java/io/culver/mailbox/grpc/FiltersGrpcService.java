@@ -60,7 +60,7 @@ public final class FiltersGrpcService extends FiltersGrpc.FiltersImplBase {
         AccountOwner owner = owners.owner(IdCodec.accountId(request.getAccountId()));
         var change = new Request.RememberIds(expiries, now, request.getOnlyIfNew());
         if (change.onlyIfNew()) {
-            var _ = owner.execute(AttemptCodec.decode(request), change);
+            owner.execute(AttemptCodec.decode(request), change);
         } else {
             owner.executeAll(List.of(change));
         }

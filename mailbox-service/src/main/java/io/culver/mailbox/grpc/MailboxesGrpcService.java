@@ -190,7 +190,7 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
 
     /** Executes a request that returns nothing but success. */
     private void execute(ByteString accountId, Message request, Request change) {
-        var _ = access.execute(accountId, request, change, Answer.Done.class);
+        access.execute(accountId, request, change, Answer.Done.class);
     }
 
     @Override
@@ -282,9 +282,8 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
     public void setAcl(SetAclRequest request, StreamObserver<SetAclResponse> response) {
         MailboxName mailbox = NameCodec.mailboxName(request.getName());
         AccountState state = access.withoutCheck(request.getAccountId()).current();
-        var _ = // before names are looked up
-                access.permissions(request.getAccountId(), state)
-                        .require(mailbox, Right.ADMINISTER);
+        // before names are looked up
+        access.permissions(request.getAccountId(), state).require(mailbox, Right.ADMINISTER);
         AccountId owner = IdCodec.accountUse(request.getAccountId()).account();
         boolean isNegative = request.getIdentifier().startsWith(AclEntry.NEGATIVE);
         LoginName name = NameCodec.loginName(request.getIdentifier().substring(isNegative ? 1 : 0));

@@ -56,7 +56,7 @@ public final class MaildropsGrpcService extends MaildropsGrpc.MaildropsImplBase 
         if (IdCodec.accountUse(request.getAccountId()).actor() instanceof Actor.Guest) {
             throw new MailException(MailError.PERMISSION_DENIED, "Permission denied");
         }
-        var _ = access.execute(request.getAccountId(), request, change, Answer.Expunged.class);
+        access.execute(request.getAccountId(), request, change, Answer.Expunged.class);
         Unary.answer(response, RemoveResponse.getDefaultInstance());
     }
 }

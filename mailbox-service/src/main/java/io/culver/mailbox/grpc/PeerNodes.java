@@ -121,14 +121,13 @@ public final class PeerNodes implements Peers {
     @Override
     public boolean resumeReceiver(int receiver, AccountId account) {
         try {
-            var _ =
-                    SweepingGrpc.newBlockingStub(nodes.of(account))
-                            .withDeadlineAfter(MailboxLimits.ANNOUNCEMENT_TIMEOUT)
-                            .resumeReceivers(
-                                    ResumeReceiversRequest.newBuilder()
-                                            .setReceiver(receiver)
-                                            .setAccountId(IdCodec.encode(account))
-                                            .build());
+            SweepingGrpc.newBlockingStub(nodes.of(account))
+                    .withDeadlineAfter(MailboxLimits.ANNOUNCEMENT_TIMEOUT)
+                    .resumeReceivers(
+                            ResumeReceiversRequest.newBuilder()
+                                    .setReceiver(receiver)
+                                    .setAccountId(IdCodec.encode(account))
+                                    .build());
             return true;
         } catch (StatusRuntimeException _) {
             return false;
@@ -160,16 +159,14 @@ public final class PeerNodes implements Peers {
     private void announce(String node, AccountId account, ModSeq seq) {
         ChangeLine.of(account, seq).addKeyValue("node", node).log("Change sent to another node");
         try {
-            var _ =
-                    ChangesGrpc.newBlockingStub(nodes.at(node))
-                            .withDeadlineAfter(
-                                    MailboxLimits.ANNOUNCEMENT_TIMEOUT.toMillis(),
-                                    TimeUnit.MILLISECONDS)
-                            .announce(
-                                    AnnounceRequest.newBuilder()
-                                            .setAccountId(IdCodec.encode(account))
-                                            .setSeq(seq.value())
-                                            .build());
+            ChangesGrpc.newBlockingStub(nodes.at(node))
+                    .withDeadlineAfter(
+                            MailboxLimits.ANNOUNCEMENT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .announce(
+                            AnnounceRequest.newBuilder()
+                                    .setAccountId(IdCodec.encode(account))
+                                    .setSeq(seq.value())
+                                    .build());
         } catch (StatusRuntimeException e) {
             ChangeLine.of(account, seq)
                     .addKeyValue("node", node)

@@ -75,7 +75,7 @@ public final class SameStore {
                 return conflict.get();
             }
             var _ = changes.tryAcquire(BETWEEN_TRIES.toMillis(), TimeUnit.MILLISECONDS);
-            var _ = changes.drainPermits();
+            changes.drainPermits();
         }
     }
 

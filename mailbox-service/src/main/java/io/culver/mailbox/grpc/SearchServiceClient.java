@@ -137,7 +137,7 @@ public final class SearchServiceClient implements TextSearch {
                         .setMinSeq(seq.value())
                         .setIsForMove(true)
                         .build();
-        var _ = Step.elsewhere(() -> ask(account, request, TextSearchLimits.SEARCH_NODE_WAIT));
+        Step.elsewhere(() -> ask(account, request, TextSearchLimits.SEARCH_NODE_WAIT));
     }
 
     /** Retries once if the node is lost, as the call then goes to another node. */
@@ -199,7 +199,7 @@ public final class SearchServiceClient implements TextSearch {
                         .setIsStandingIn(isSettling.getAsBoolean())
                         .build();
         try {
-            var _ = within(account, MailboxLimits.NOTICE_TIMEOUT).advance(notice);
+            within(account, MailboxLimits.NOTICE_TIMEOUT).advance(notice);
         } catch (StatusRuntimeException e) {
             throw GrpcErrors.fromRead(e);
         }

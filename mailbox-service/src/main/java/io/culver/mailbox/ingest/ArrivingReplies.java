@@ -1,5 +1,6 @@
 package io.culver.mailbox.ingest;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -34,6 +35,7 @@ public final class ArrivingReplies {
     }
 
     /** Notes a message, and returns the thread that follows from its header alone. */
+    @CanIgnoreReturnValue
     public ThreadId add(EmailId email, MessageMeta meta) {
         ThreadIds ids = ThreadIds.in(meta);
         if (ids.root().isPresent()) {

@@ -1,5 +1,6 @@
 package io.culver.mailbox.owner;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.codec.StoredOutline;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Answer;
@@ -123,11 +124,13 @@ public final class AccountOwner {
     }
 
     /** Executes a request that is not a retry. See {@link #execute(Attempt, Request)}. */
+    @CanIgnoreReturnValue
     public Answer execute(OpId op, Request request) {
         return execute(Attempt.first(op), request);
     }
 
     /** As {@link #execute(Attempt, Actor, Request)}, for the account's own user. */
+    @CanIgnoreReturnValue
     public Answer execute(Attempt attempt, Request request) {
         return execute(attempt, new Actor.Owner(), request);
     }
@@ -140,6 +143,7 @@ public final class AccountOwner {
      *     {@code CORRUPTION} if it failed without changing anything; {@code OUTCOME_UNKNOWN} if it
      *     may have been committed
      */
+    @CanIgnoreReturnValue
     public Answer execute(Attempt attempt, Actor actor, Request request) {
         if (request instanceof Request.CopyMessages) {
             environment.snapshots().requireRoomForCopies();
@@ -175,7 +179,7 @@ public final class AccountOwner {
 
     /** Executes the requests of a plan in one commit, or none. See {@link Request.Planned}. */
     public void executeTogether(String name, Consumer<OpenCommit> plan) {
-        var _ = execute(new OpId(environment.newId()), new Request.Planned(name, plan));
+        execute(new OpId(environment.newId()), new Request.Planned(name, plan));
     }
 
     /** The first of {@code count} unused email ids in a row, for contents that are to be stored. */
@@ -264,6 +268,7 @@ public final class AccountOwner {
      * @throws MailException {@code CANNOT} if the time is in the future or before the retained
      *     past; {@code UNAVAILABLE} if the past was trimmed meanwhile; {@code CORRUPTION}
      */
+    @CanIgnoreReturnValue
     public AccountState replay(Optional<Instant> since, PastVisitor visitor) {
         KeptPast kept = kept();
         since.ifPresent(kept::require);

@@ -1,5 +1,6 @@
 package io.culver.mailbox.owner;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
@@ -78,6 +79,7 @@ public final class AccountStatuses {
      *
      * @return whether it accepted changes before
      */
+    @CanIgnoreReturnValue
     public boolean hold(AccountId account) {
         boolean wasOpen = damaged.requireHead(account).isOpen();
         log.setStatus(account, Head.Status.OPEN, Head.Status.MOVING);

@@ -109,7 +109,7 @@ final class Checkpointer {
         boolean wasDue = false;
         SweepPosition before;
         do {
-            var _ = damaged.watch(account, timeline::loaded);
+            damaged.watch(account, timeline::loaded);
             before = installer.sweepPosition();
             if (!sweepOnce()) {
                 break;

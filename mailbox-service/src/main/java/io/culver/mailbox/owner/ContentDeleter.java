@@ -1,5 +1,6 @@
 package io.culver.mailbox.owner;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
@@ -22,6 +23,7 @@ public interface ContentDeleter {
     /**
      * Deletes contents of a removed account, damaged ones included. Returns how many had a meta.
      */
+    @CanIgnoreReturnValue
     default int deleteAll(AccountId account, List<EmailId> emails) {
         return deleteAll(account, emails, 0);
     }

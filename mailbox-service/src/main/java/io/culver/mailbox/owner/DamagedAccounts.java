@@ -1,5 +1,6 @@
 package io.culver.mailbox.owner;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.limits.MemoryLimits;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
@@ -52,6 +53,7 @@ final class DamagedAccounts {
      * Runs a step that reads stored data, and records the account as damaged if it fails with
      * {@code CORRUPTION}.
      */
+    @CanIgnoreReturnValue
     <T> T watch(AccountId account, Supplier<T> step) {
         try {
             return step.get();

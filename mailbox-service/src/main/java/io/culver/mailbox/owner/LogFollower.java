@@ -237,7 +237,7 @@ public final class LogFollower {
                 .install(next, stored)) {
             throw notWritten();
         }
-        var _ = timeline.catchUp(timeline.head());
+        timeline.catchUp(timeline.head());
     }
 
     private static MailException notWritten() {

@@ -1,5 +1,6 @@
 package io.culver.mailbox.owner;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.codec.Superseded;
@@ -161,6 +162,7 @@ public final class ShippedLog {
      * Passes all retained entries to the visitor, maybe more than once. Returns the state at which
      * it stops.
      */
+    @CanIgnoreReturnValue
     public AccountState replay(PastVisitor visitor) {
         return past(it -> it.replay(Optional.empty(), visitor));
     }

@@ -1,5 +1,6 @@
 package io.culver.mailbox.owner;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.MailboxState;
@@ -238,6 +239,7 @@ final class Timeline {
     }
 
     /** The account up to this head or later. */
+    @CanIgnoreReturnValue
     LoadedAccount catchUp(Head head) {
         LoadedAccount now = loaded();
         LogReader.requireNoFork(now.head(), head);
@@ -334,7 +336,7 @@ final class Timeline {
         locked(() -> {
             OutlinedAccount before = outlined;
             if (loaded != null) {
-                var _ = catchUp(after.head());
+                catchUp(after.head());
             } else if (followed.isRough()) {
                 outlined = null;
                 listener.changed(after.head().seq(), mailboxesOf(after));

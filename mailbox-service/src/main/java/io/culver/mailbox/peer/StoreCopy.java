@@ -53,15 +53,12 @@ public final class StoreCopy {
     /** Marks a store that no node uses yet. */
     public void mark() {
         unmark();
-        var _ =
-                registry.add(
-                        new Registry.Row(
-                                SECTION,
-                                NAME,
-                                Octets.wrap(
-                                        clock.instant()
-                                                .toString()
-                                                .getBytes(StandardCharsets.US_ASCII))));
+        registry.add(
+                new Registry.Row(
+                        SECTION,
+                        NAME,
+                        Octets.wrap(
+                                clock.instant().toString().getBytes(StandardCharsets.US_ASCII))));
         known = null;
     }
 

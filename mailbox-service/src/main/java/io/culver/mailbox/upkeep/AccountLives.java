@@ -1,5 +1,6 @@
 package io.culver.mailbox.upkeep;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.LifeLimits;
@@ -41,6 +42,7 @@ public final class AccountLives {
      * @param given the numbers of another life, if they are known
      * @return the state from which it goes on
      */
+    @CanIgnoreReturnValue
     public AccountState begin(AccountId account, Optional<AccountState.Counters> given) {
         return tryToBegin(account, given)
                 .orElseThrow(() ->
@@ -94,11 +96,10 @@ public final class AccountLives {
 
     private void renewOnly(AccountId account) {
         uidls.keepAcrossRenewal(account, owners.owner(account).current());
-        var _ =
-                owners.owner(account)
-                        .execute(
-                                new OpId(new UUID(random.nextLong(), random.nextLong())),
-                                new Request.RenewUidValidity());
+        owners.owner(account)
+                .execute(
+                        new OpId(new UUID(random.nextLong(), random.nextLong())),
+                        new Request.RenewUidValidity());
         log.atWarn()
                 .addKeyValue("account", account)
                 .log(

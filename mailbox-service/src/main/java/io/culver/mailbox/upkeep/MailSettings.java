@@ -64,13 +64,12 @@ public final class MailSettings {
      */
     public void setQuota(LoginName login, Map<QuotaResource, QuotaSetting> settings) {
         DirectoryEntry entry = accounts.names().entry(login);
-        var _ =
-                domains.changeQuota(
-                        entry,
-                        settings,
-                        () ->
-                                owners.owner(entry.account())
-                                        .execute(newOp(), new Request.SetQuota(settings)));
+        domains.changeQuota(
+                entry,
+                settings,
+                () ->
+                        owners.owner(entry.account())
+                                .execute(newOp(), new Request.SetQuota(settings)));
     }
 
     /**
@@ -117,9 +116,8 @@ public final class MailSettings {
         var changes =
                 form.map(NameForm::annotations)
                         .orElse(Map.of(NameForm.ANNOTATION, Optional.empty()));
-        var _ =
-                owners.owner(accounts.find(login))
-                        .execute(newOp(), new Request.SetMetadata(Optional.empty(), changes));
+        owners.owner(accounts.find(login))
+                .execute(newOp(), new Request.SetMetadata(Optional.empty(), changes));
     }
 
     /** Sets whether an account belongs to no user. Fails with {@code NO_SUCH_ACCOUNT}. */

@@ -23,7 +23,7 @@ public record MovedAway(Registry registry, AccountLog log, AccountLives lives)
     public void beforeClosing(AccountId account) {
         Head.Status status = log.head(account).map(Head::status).orElse(Head.Status.CLOSED);
         if (status == Head.Status.MOVING) {
-            var _ = registry.add(row(account));
+            registry.add(row(account));
         } else if (status != Head.Status.CLOSED) {
             forget(account);
         }

@@ -1,5 +1,6 @@
 package io.culver.mailbox.work;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.function.Supplier;
 
 /**
@@ -91,6 +92,7 @@ public final class Step {
      * Waits for work elsewhere, which may itself need a slot. The time counts for the account's
      * budget. The step then continues at once, as it may hold what others with slots wait for.
      */
+    @CanIgnoreReturnValue
     public static <T> T elsewhere(Supplier<T> wait) {
         if (!isRunning()) {
             return wait.get();

@@ -63,7 +63,7 @@ class OwnSeenTest {
 
     private void store(Actor actor, UidSet uids, io.culver.model.FlagChange change) {
         story.becomes(actor);
-        var _ = story.store("own", uids, change);
+        story.store("own", uids, change);
     }
 
     private UidSet seen(Actor actor, String mailbox) {
@@ -151,7 +151,7 @@ class OwnSeenTest {
     @Test
     void newMessagesAreSeenByTheirAuthorOnly() {
         story.becomes(FRED);
-        var _ = story.append("own", flags("\\Seen", "\\Flagged"));
+        story.append("own", flags("\\Seen", "\\Flagged"));
         assertSeen("own", uids(1, 1), uids(1, 1).union(uids(5, 5)), uids(1, 1));
         assertEquals(flags("\\Flagged"), story.flagsOf("own", 5));
         story.grant(new Request.CopyMessages(story.id("own"), uids(4, 5), new MailboxName("next")));
@@ -171,7 +171,7 @@ class OwnSeenTest {
         assertSeen("next", uids(1, 1), uids(1, 2), uids(1, 1).union(uids(3, 3)));
 
         story.becomes(OWNER);
-        var _ = story.append("common", flags(), flags("\\Seen"));
+        story.append("common", flags(), flags("\\Seen"));
         story.becomes(FRED);
         story.grant(
                 new Request.MoveMessages(story.id("common"), uids(1, 2), new MailboxName("next")));
@@ -184,8 +184,8 @@ class OwnSeenTest {
         story.grant(Story.create("own/a/b"));
         story.grant(Story.create("common/a"));
         story.becomes(FRED);
-        var _ = story.append("own/a/b", flags("\\Seen"), flags());
-        var _ = story.append("common/a", flags("\\Seen"), flags());
+        story.append("own/a/b", flags("\\Seen"), flags());
+        story.append("common/a", flags("\\Seen"), flags());
         assertSeen("own/a/b", UidSet.EMPTY, uids(1, 1), UidSet.EMPTY);
         assertSeen("common/a", uids(1, 1), uids(1, 1), uids(1, 1));
         setOwn("own/a/b", "true");

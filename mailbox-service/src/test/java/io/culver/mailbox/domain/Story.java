@@ -1,5 +1,6 @@
 package io.culver.mailbox.domain;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.Actor;
 import io.culver.model.AppendResult;
 import io.culver.model.Attempt;
@@ -131,6 +132,7 @@ public final class Story {
     }
 
     /** Appends messages, one for each set of flags. */
+    @CanIgnoreReturnValue
     public AppendResult append(String mailbox, Flags... flags) {
         long first = state.nextEmail().value();
         Actor author = actor;
@@ -162,6 +164,7 @@ public final class Story {
                 new ThreadId(email % 3));
     }
 
+    @CanIgnoreReturnValue
     public Answer store(String mailbox, UidSet uids, FlagChange change) {
         return grant(new Request.StoreFlags(id(mailbox), uids, change));
     }

@@ -105,21 +105,20 @@ class AppendTest {
     @ParameterizedTest
     @CsvSource({"lists, Lists", "archive, Archive", "none, INBOX", "sent, INBOX"})
     void deliversToTheMailboxOfADetail(String detail, String mailbox) throws Exception {
-        var _ =
-                running.mailboxes()
-                        .create(
-                                CreateRequest.newBuilder()
-                                        .setAccountId(running.account)
-                                        .setOpId(RunningService.newOp())
-                                        .setName("Lists")
-                                        .build());
+        running.mailboxes()
+                .create(
+                        CreateRequest.newBuilder()
+                                .setAccountId(running.account)
+                                .setOpId(RunningService.newOp())
+                                .setName("Lists")
+                                .build());
         byte[] mail = mail("news");
         AppendRequest.Builder start = running.start("INBOX", mail.length, Flags.NONE).toBuilder();
         start.getStartBuilder().setDetail(detail);
         var call = running.beginAppend();
         RunningService.write(call, start.build());
         RunningService.write(call, RunningService.piece(mail));
-        var _ = RunningService.commit(call);
+        RunningService.commit(call);
 
         assertEquals(1, running.open(mailbox).getStatus().getMessages());
     }
@@ -176,7 +175,7 @@ class AppendTest {
                     start.getStartBuilder().setOpId(RunningService.newOp());
                     write(again, start.build());
                     write(again, piece(mail("two")));
-                    var _ = commit(again);
+                    commit(again);
                 }));
         assertEquals(1, running.open("INBOX").getStatus().getMessages());
     }
@@ -293,7 +292,7 @@ class AppendTest {
                 refusal(() -> {
                     var call = running.beginAppend();
                     write(call, piece(mail("early")));
-                    var _ = commit(call);
+                    commit(call);
                 }));
         assertEquals(MailError.INVALID, refusal(() -> commit(running.beginAppend())));
     }
@@ -326,7 +325,7 @@ class AppendTest {
                     var late = running.beginAppend();
                     write(late, start);
                     write(late, piece(mail("late")));
-                    var _ = commit(late);
+                    commit(late);
                 }));
         assertEquals(0, running.open("INBOX").getStatus().getMessages());
         assertNothingStored();
@@ -352,7 +351,7 @@ class AppendTest {
         var call = running.beginAppend();
         write(call, running.start("INBOX", announced, Flags.NONE));
         write(call, piece(octets));
-        var _ = commit(call);
+        commit(call);
     }
 
     private void assertNothingStored() {

@@ -98,7 +98,7 @@ class CassandraStatementsIT {
 
     /** Fills the mailbox by copying, which is cheap. */
     private static long fill() throws Exception {
-        var _ = running.append("INBOX", RunningService.mail("one"));
+        running.append("INBOX", RunningService.mail("one"));
         long inbox = idOf("INBOX");
         for (long there = 1; there < MESSAGES; there *= 2) {
             assertEquals(there, copy(inbox, "INBOX").size());
@@ -116,18 +116,18 @@ class CassandraStatementsIT {
         assertEquals(
                 List.of(METADATA, COMMIT),
                 STATEMENTS.of(() -> {
-                    var _ = running.append("Drafts", RunningService.mail("two"));
+                    running.append("Drafts", RunningService.mail("two"));
                 }));
         assertEquals(
                 List.of("INSERT statements.blob_chunk", METADATA, COMMIT),
                 STATEMENTS.of(() -> {
-                    var _ = running.append("Drafts", RunningService.mail("x".repeat(20_000)));
+                    running.append("Drafts", RunningService.mail("x".repeat(20_000)));
                 }));
     }
 
     @Test
     void aReplyAlsoReadsAndWritesItsThread() throws Throwable {
-        var _ = running.append("Drafts", RunningService.mail("first"));
+        running.append("Drafts", RunningService.mail("first"));
         assertEquals(
                 List.of(
                         "INSERT statements.thread_link",
@@ -135,11 +135,10 @@ class CassandraStatementsIT {
                         METADATA,
                         COMMIT),
                 STATEMENTS.of(() -> {
-                    var _ =
-                            running.append(
-                                    "Drafts",
-                                    "Message-ID: <b@x>\r\nReferences: <a@x>\r\n\r\n"
-                                            .getBytes(StandardCharsets.US_ASCII));
+                    running.append(
+                            "Drafts",
+                            "Message-ID: <b@x>\r\nReferences: <a@x>\r\n\r\n"
+                                    .getBytes(StandardCharsets.US_ASCII));
                 }));
     }
 
@@ -150,11 +149,8 @@ class CassandraStatementsIT {
         assertEquals(
                 List.of("SELECT statements.account_log"),
                 STATEMENTS.of(() -> {
-                    var _ =
-                            emails.state(
-                                    EmailStateRequest.newBuilder()
-                                            .setAccountId(running.account)
-                                            .build());
+                    emails.state(
+                            EmailStateRequest.newBuilder().setAccountId(running.account).build());
                 }));
         assertEquals(
                 List.of(COMMIT),
@@ -180,7 +176,7 @@ class CassandraStatementsIT {
     void downloadsReadManyMessagesAtOnce() throws Throwable {
         byte[][] mails = new byte[50][];
         Arrays.fill(mails, RunningService.mail("small"));
-        var _ = running.append("Sent", mails);
+        running.append("Sent", mails);
         var rows =
                 FetchRequest.newBuilder()
                         .setAccountId(running.account)
@@ -259,7 +255,7 @@ class CassandraStatementsIT {
 
     @Test
     void messagesOfOneAppendAreReadFromMemory() throws Throwable {
-        var _ = running.append("Drafts", RunningService.mail("four"), RunningService.mail("five"));
+        running.append("Drafts", RunningService.mail("four"), RunningService.mail("five"));
         var all =
                 FetchRequest.newBuilder()
                         .setAccountId(running.account)

@@ -231,16 +231,15 @@ class ChangesTest {
 
     private void markSeen(long mailbox, UidSet uids) {
         var seen = new FlagChange.Add(Flags.of(Flag.SEEN));
-        var _ =
-                running.messages()
-                        .store(
-                                StoreRequest.newBuilder()
-                                        .setAccountId(running.account)
-                                        .setOpId(newOp())
-                                        .setMailboxId(mailbox)
-                                        .setUids(UidSetCodec.encode(uids))
-                                        .setChange(FlagCodec.encode(seen))
-                                        .build());
+        running.messages()
+                .store(
+                        StoreRequest.newBuilder()
+                                .setAccountId(running.account)
+                                .setOpId(newOp())
+                                .setMailboxId(mailbox)
+                                .setUids(UidSetCodec.encode(uids))
+                                .setChange(FlagCodec.encode(seen))
+                                .build());
     }
 
     private static WatchRequest subscribe(ByteString account, long since) {

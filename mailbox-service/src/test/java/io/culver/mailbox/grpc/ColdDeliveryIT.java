@@ -86,7 +86,7 @@ class ColdDeliveryIT {
                         .setUids(UidSetCodec.encode(UidSet.of(new Uid(1), new Uid(Uid.MAX))))
                         .setTarget("INBOX");
         for (int i = 0; i < 14; i++) {
-            var _ = node.messages().copy(copy.setOpId(RunningService.newOp()).build());
+            node.messages().copy(copy.setOpId(RunningService.newOp()).build());
         }
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 64; i++) {
@@ -99,14 +99,12 @@ class ColdDeliveryIT {
                 int first = 1 + 16 * i;
                 threads.execute(() -> {
                     for (int uid = first; uid < first + 16; uid++) {
-                        var _ =
-                                node.messages()
-                                        .store(
-                                                store.setOpId(RunningService.newOp())
-                                                        .setUids(
-                                                                UidSetCodec.encode(
-                                                                        UidSet.of(new Uid(uid))))
-                                                        .build());
+                        node.messages()
+                                .store(
+                                        store.setOpId(RunningService.newOp())
+                                                .setUids(
+                                                        UidSetCodec.encode(UidSet.of(new Uid(uid))))
+                                                .build());
                     }
                 });
             }
@@ -127,6 +125,6 @@ class ColdDeliveryIT {
         var call = node.beginAppend();
         RunningService.write(call, start.build());
         RunningService.write(call, RunningService.piece(mail));
-        var _ = RunningService.commit(call);
+        RunningService.commit(call);
     }
 }

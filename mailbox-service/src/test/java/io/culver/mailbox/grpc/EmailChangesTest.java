@@ -95,7 +95,7 @@ class EmailChangesTest {
 
     @Test
     void doesNotTakeBackWhatOthersDidMeanwhile() throws Exception {
-        var _ = first.append("INBOX", RunningService.mail("a"));
+        first.append("INBOX", RunningService.mail("a"));
         var seen = set(Flags.of(Flag.SEEN));
         assertEquals(
                 at(first).set(seen.build()).toBuilder().clearOldState().build(),
@@ -104,7 +104,7 @@ class EmailChangesTest {
         assertEquals(
                 MailError.OUTCOME_UNKNOWN,
                 RunningService.refusal(() -> {
-                    var _ = at(second).set(seen.build());
+                    at(second).set(seen.build());
                 }));
         assertEquals(1, first.open("INBOX").getStatus().getUnseen());
     }

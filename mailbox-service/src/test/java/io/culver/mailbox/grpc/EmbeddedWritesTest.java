@@ -32,13 +32,11 @@ class EmbeddedWritesTest {
     void anAppendIsOneWrite(@TempDir Path folder) throws Exception {
         try (Store store = EmbeddedStore.open(EmbeddedConfig.in(folder));
                 var running = new RunningService(store)) {
-            var _ = running.append("INBOX", RunningService.mail("reserves email ids"));
+            running.append("INBOX", RunningService.mail("reserves email ids"));
             int before = batches(folder);
-            var _ = running.append("INBOX", RunningService.mail("one"));
+            running.append("INBOX", RunningService.mail("one"));
             assertEquals(1, batches(folder) - before);
-            var _ =
-                    running.append(
-                            "INBOX", RunningService.mail("two"), RunningService.mail("three"));
+            running.append("INBOX", RunningService.mail("two"), RunningService.mail("three"));
             assertEquals(2, batches(folder) - before);
         }
     }

@@ -63,13 +63,12 @@ class FiltersTest {
     }
 
     private void set(Map<AnnotationName, Optional<Octets>> changes) {
-        var _ =
-                mailboxes.setMetadata(
-                        SetMetadataRequest.newBuilder()
-                                .setAccountId(running.account)
-                                .setOpId(newOp())
-                                .addAllAnnotations(AnnotationCodec.encodeChanges(changes))
-                                .build());
+        mailboxes.setMetadata(
+                SetMetadataRequest.newBuilder()
+                        .setAccountId(running.account)
+                        .setOpId(newOp())
+                        .addAllAnnotations(AnnotationCodec.encodeChanges(changes))
+                        .build());
     }
 
     /** Adds or replaces a script, which becomes the active one. */
@@ -148,12 +147,8 @@ class FiltersTest {
 
     private void remember(String key, int seconds) {
         var seen = RememberRequest.Seen.newBuilder().setKey(key).setSeconds(seconds);
-        var _ =
-                filters.remember(
-                        RememberRequest.newBuilder()
-                                .setAccountId(running.account)
-                                .addSeen(seen)
-                                .build());
+        filters.remember(
+                RememberRequest.newBuilder().setAccountId(running.account).addSeen(seen).build());
     }
 
     @Test
@@ -164,16 +159,16 @@ class FiltersTest {
                         .setOnlyIfNew(true)
                         .setOpId(RunningService.newOp());
         request.addSeenBuilder().setKey(SeenIds.key("reply")).setSeconds(60);
-        var _ = filters.remember(request.build());
+        filters.remember(request.build());
 
         request.getSeenBuilder(0).setSeconds(61); // as a second later
-        var _ = filters.remember(request.setMayBeDone(true).build());
+        filters.remember(request.setMayBeDone(true).build());
 
         request.setOpId(RunningService.newOp()).setMayBeDone(false);
         assertEquals(
                 MailError.ALREADY_EXISTS,
                 refusal(() -> {
-                    var _ = filters.remember(request.build());
+                    filters.remember(request.build());
                 }));
     }
 }

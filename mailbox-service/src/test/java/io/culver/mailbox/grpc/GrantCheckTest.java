@@ -294,7 +294,7 @@ class GrantCheckTest {
                         .append();
         RunningService.write(call, AppendRequest.newBuilder().setStart(start).build());
         RunningService.write(call, RunningService.piece(MAIL));
-        var _ = RunningService.commit(call);
+        RunningService.commit(call);
     }
 
     /** Every change of an account is announced before later ones of other accounts. */
@@ -331,18 +331,17 @@ class GrantCheckTest {
         watch.onNext(subscribe(user, token));
         assertEquals(user, changed.poll(RunningService.PATIENCE.toSeconds(), TimeUnit.SECONDS));
 
-        var _ =
-                running.mailboxes()
-                        .setAcl(
-                                SetAclRequest.newBuilder()
-                                        .setAccountId(running.account)
-                                        .setOpId(RunningService.newOp())
-                                        .setName("INBOX")
-                                        .setIdentifier("eve@example.org")
-                                        .setChange(SetAclRequest.Change.REPLACE)
-                                        .setRights("lr")
-                                        .setOwner("ada@example.org")
-                                        .build());
+        running.mailboxes()
+                .setAcl(
+                        SetAclRequest.newBuilder()
+                                .setAccountId(running.account)
+                                .setOpId(RunningService.newOp())
+                                .setName("INBOX")
+                                .setIdentifier("eve@example.org")
+                                .setChange(SetAclRequest.Change.REPLACE)
+                                .setRights("lr")
+                                .setOwner("ada@example.org")
+                                .build());
         watch.onNext(subscribe(guest, token));
         assertEquals(
                 running.account,
@@ -357,7 +356,7 @@ class GrantCheckTest {
                         .setOpId(RunningService.newOp())
                         .setName("new")
                         .build();
-        var _ = running.mailboxes().create(request);
+        running.mailboxes().create(request);
     }
 
     private static WatchRequest subscribe(ByteString account, Octets token) {

@@ -42,7 +42,7 @@ class ImportTest {
         var call = begin(first(MailboxLimits.APPEND_MESSAGES));
         for (int i = 0; i < 10; i++) {
             var _ = call.write(messages(ImportRequest.newBuilder(), 100).build());
-            var _ = running.append("Drafts", RunningService.mail("meanwhile"));
+            running.append("Drafts", RunningService.mail("meanwhile"));
         }
         AppendResponse appended = commit(call);
 
@@ -60,9 +60,7 @@ class ImportTest {
     @Test
     void notifiesTheSearchServiceOnlyOnRequest() throws Exception {
         var _ = commit(begin(messages(first(300), 300)));
-        var _ =
-                running.append(
-                        "Drafts", RunningService.mail("gives a notification time to arrive"));
+        running.append("Drafts", RunningService.mail("gives a notification time to arrive"));
         assertEquals(List.of(), List.copyOf(running.search.notices));
 
         AppendResponse last = commit(begin(messages(first(1), 1).setIndex(true)));

@@ -152,7 +152,7 @@ class MailboxesTest {
                 CreateRequest.newBuilder().setAccountId(running.account).setOpId(op).setName("a");
         var settle =
                 SettleAppendRequest.newBuilder().setAccountId(running.account).setOpId(op).build();
-        var _ = running.mailboxes().subscribe(subscribe.build());
+        running.mailboxes().subscribe(subscribe.build());
 
         assertEquals(MailError.INVALID, refusal(() -> running.mailboxes().create(create.build())));
         assertEquals(MailError.INVALID, refusal(() -> running.messages().settleAppend(settle)));
@@ -186,38 +186,35 @@ class MailboxesTest {
     }
 
     private void delete(String name) {
-        var _ =
-                running.mailboxes()
-                        .delete(
-                                DeleteRequest.newBuilder()
-                                        .setAccountId(running.account)
-                                        .setOpId(newOp())
-                                        .setName(name)
-                                        .build());
+        running.mailboxes()
+                .delete(
+                        DeleteRequest.newBuilder()
+                                .setAccountId(running.account)
+                                .setOpId(newOp())
+                                .setName(name)
+                                .build());
     }
 
     private void rename(String from, String to) {
-        var _ =
-                running.mailboxes()
-                        .rename(
-                                RenameRequest.newBuilder()
-                                        .setAccountId(running.account)
-                                        .setOpId(newOp())
-                                        .setFrom(from)
-                                        .setTo(to)
-                                        .build());
+        running.mailboxes()
+                .rename(
+                        RenameRequest.newBuilder()
+                                .setAccountId(running.account)
+                                .setOpId(newOp())
+                                .setFrom(from)
+                                .setTo(to)
+                                .build());
     }
 
     private void subscribe(String name, boolean subscribed) {
-        var _ =
-                running.mailboxes()
-                        .subscribe(
-                                SubscribeRequest.newBuilder()
-                                        .setAccountId(running.account)
-                                        .setOpId(newOp())
-                                        .setName(name)
-                                        .setSubscribed(subscribed)
-                                        .build());
+        running.mailboxes()
+                .subscribe(
+                        SubscribeRequest.newBuilder()
+                                .setAccountId(running.account)
+                                .setOpId(newOp())
+                                .setName(name)
+                                .setSubscribed(subscribed)
+                                .build());
     }
 
     private ListResponse list() {

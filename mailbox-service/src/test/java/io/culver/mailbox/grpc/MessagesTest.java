@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.Flag;
@@ -247,7 +248,7 @@ class MessagesTest {
         running.append("INBOX", mail("one"), mail("two"));
         ByteString op = newOp();
         var draft = new FlagChange.Add(Flags.of(Flag.DRAFT));
-        var _ = store(uids(1, 1), draft, op);
+        store(uids(1, 1), draft, op);
 
         var answered = new FlagChange.Add(Flags.of(Flag.ANSWERED));
         var remove = new FlagChange.Remove(Flags.of(Flag.DRAFT));
@@ -264,7 +265,7 @@ class MessagesTest {
     @Test
     void expungesOnlyMessagesWithDeleted() throws Exception {
         running.append("INBOX", mail("one"), mail("two"), mail("three"));
-        var _ = store(uids(2, 3), new FlagChange.Add(Flags.of(Flag.DELETED)), newOp());
+        store(uids(2, 3), new FlagChange.Add(Flags.of(Flag.DELETED)), newOp());
 
         var expunged =
                 running.messages()
@@ -461,6 +462,7 @@ class MessagesTest {
         return all;
     }
 
+    @CanIgnoreReturnValue
     private StoreResponse store(UidSet uids, FlagChange change, ByteString op) {
         return running.messages()
                 .store(

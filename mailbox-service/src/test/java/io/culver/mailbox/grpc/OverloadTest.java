@@ -79,7 +79,7 @@ class OverloadTest {
     }
 
     private void delete() {
-        var _ = MailboxesGrpc.newBlockingStub(channel).delete(DeleteRequest.getDefaultInstance());
+        MailboxesGrpc.newBlockingStub(channel).delete(DeleteRequest.getDefaultInstance());
     }
 
     private void awaitOverload(boolean isWanted) {

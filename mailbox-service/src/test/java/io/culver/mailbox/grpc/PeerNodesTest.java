@@ -247,14 +247,13 @@ class PeerNodesTest {
     }
 
     private static void create(String mailbox, ManagedChannel node) {
-        var _ =
-                MailboxesGrpc.newBlockingStub(node)
-                        .create(
-                                CreateRequest.newBuilder()
-                                        .setAccountId(IdCodec.encode(ACCOUNT))
-                                        .setOpId(IdCodec.encode(new OpId(UUID.randomUUID())))
-                                        .setName(mailbox)
-                                        .build());
+        MailboxesGrpc.newBlockingStub(node)
+                .create(
+                        CreateRequest.newBuilder()
+                                .setAccountId(IdCodec.encode(ACCOUNT))
+                                .setOpId(IdCodec.encode(new OpId(UUID.randomUUID())))
+                                .setName(mailbox)
+                                .build());
     }
 
     private static long status(String mailbox, ManagedChannel node) {

@@ -2,6 +2,7 @@ package io.culver.mailbox.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.culver.accounts.AccountsConfig;
@@ -222,6 +223,7 @@ public class RunningService implements AutoCloseable {
     }
 
     /** Appends messages without flags, all in one call. */
+    @CanIgnoreReturnValue
     public AppendResponse append(String mailbox, byte[]... messages) throws Exception {
         return append(mailbox, Flags.NONE, messages);
     }
@@ -252,6 +254,7 @@ public class RunningService implements AutoCloseable {
         }
     }
 
+    @CanIgnoreReturnValue
     public static AppendResponse commit(BlockingClientCall<AppendRequest, AppendResponse> call)
             throws Exception {
         try {

@@ -144,16 +144,15 @@ class SortAndThreadTest {
 
     /** Copies messages of INBOX to a new mailbox, whose id is returned. */
     private long copy(long first, long last) {
-        var _ =
-                running.messages()
-                        .copy(
-                                CopyRequest.newBuilder()
-                                        .setAccountId(running.account)
-                                        .setOpId(newOp())
-                                        .setMailboxId(inbox)
-                                        .setUids(UidSetCodec.encode(uids(first, last)))
-                                        .setTarget("Archive")
-                                        .build());
+        running.messages()
+                .copy(
+                        CopyRequest.newBuilder()
+                                .setAccountId(running.account)
+                                .setOpId(newOp())
+                                .setMailboxId(inbox)
+                                .setUids(UidSetCodec.encode(uids(first, last)))
+                                .setTarget("Archive")
+                                .build());
         return running.open("Archive").getStatus().getMailboxId();
     }
 
@@ -216,7 +215,7 @@ class SortAndThreadTest {
         var call = running.beginAppend();
         RunningService.write(call, start.build());
         RunningService.write(call, RunningService.piece(mail));
-        var _ = RunningService.commit(call);
+        RunningService.commit(call);
         return account;
     }
 

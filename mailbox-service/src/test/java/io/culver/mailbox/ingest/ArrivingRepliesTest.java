@@ -57,7 +57,7 @@ class ArrivingRepliesTest {
         var replies = new ArrivingReplies(store, account);
         List<NewMessage> messages = new ArrayList<>();
         for (long it = 1; it <= LINKED + 1_000; it++) {
-            var _ = replies.add(new EmailId(it), reply(it));
+            replies.add(new EmailId(it), reply(it));
             messages.add(
                     new NewMessage(
                             new EmailId(it),

@@ -67,7 +67,7 @@ class FollowedOutlineTest {
             primary.create(whole, name);
             primary.append(whole, name, 40);
         }
-        var _ = standby.owner().follower().append(missing());
+        standby.owner().follower().append(missing());
     }
 
     @RepeatedTest(5)
@@ -78,16 +78,14 @@ class FollowedOutlineTest {
         int rough = 0;
         for (int i = 0; i < 200; i++) {
             try {
-                var _ =
-                        whole.execute(
-                                Attempt.first(primary.newOp()), requests.next(whole.current()));
+                whole.execute(Attempt.first(primary.newOp()), requests.next(whole.current()));
             } catch (MailException _) {
                 continue; // some requests are meant to be rejected
             }
             if (random.nextInt(8) == 0) {
                 AccountOwner loaded = standby.owner();
                 var _ = loaded.current();
-                var _ = loaded.follower().append(missing());
+                loaded.follower().append(missing());
             } else {
                 followWithoutLoading();
             }
@@ -143,14 +141,13 @@ class FollowedOutlineTest {
     void onlyTheTrueSizeMakesAnAccountTooLarge() {
         standby.inProcessWith(new DataSize(3 * HeapEstimate.ofMessages(170)));
         for (int i = 0; i < 3; i++) {
-            var _ =
-                    whole.execute(
-                            Attempt.first(primary.newOp()),
-                            new Request.DeleteMailbox(new MailboxName("a")));
+            whole.execute(
+                    Attempt.first(primary.newOp()),
+                    new Request.DeleteMailbox(new MailboxName("a")));
             followWithoutLoading();
             primary.create(whole, "a");
             primary.append(whole, "a", 40);
-            var _ = standby.owner().follower().append(missing());
+            standby.owner().follower().append(missing());
         }
         assertEquals(120, standby.owner().current().messageCount());
 

@@ -91,7 +91,7 @@ class HiddenPastTest {
     }
 
     private static void empty(OwnerRig rig) {
-        var _ = rig.owner().execute(rig.newOp(), new Request.DeleteMailbox(BOX));
+        rig.owner().execute(rig.newOp(), new Request.DeleteMailbox(BOX));
         rig.create(rig.owner(), BOX.value());
     }
 

@@ -50,7 +50,7 @@ class LivesTest {
     @BeforeEach
     void fill() {
         clock.advance(Duration.between(clock.instant(), LifeLimits.EPOCH).abs().plusDays(400));
-        var _ = rig.create(owner(), "INBOX");
+        rig.create(owner(), "INBOX");
         append(3);
     }
 
@@ -68,11 +68,9 @@ class LivesTest {
                             InternalDate.of(clock.instant()),
                             Optional.empty(),
                             new ThreadId(1));
-            var _ =
-                    owner().execute(
-                                    rig.newOp(),
-                                    new Request.AppendMessages(
-                                            MailboxName.INBOX, List.of(message)));
+            owner().execute(
+                            rig.newOp(),
+                            new Request.AppendMessages(MailboxName.INBOX, List.of(message)));
         }
     }
 
@@ -119,7 +117,7 @@ class LivesTest {
         for (int life = 0; life < 2 * RetentionLimits.SMALL_ARCHIVES; life++) {
             times.add(clock.instant());
             clock.advance(Duration.ofHours(1));
-            var _ = lives.begin(ACCOUNT, Optional.empty());
+            lives.begin(ACCOUNT, Optional.empty());
             assertSound();
             append(1);
         }
@@ -150,7 +148,7 @@ class LivesTest {
     void aBookmarkOfAnotherLifeDoesNotFreezeTheAccount() {
         var other = new OwnerRig(2).with(clock);
         AccountOwners otherNode = other.node();
-        var _ = other.create(otherNode.owner(ACCOUNT), "Other");
+        other.create(otherNode.owner(ACCOUNT), "Other");
         Bookmark foreign =
                 otherNode.follow(ACCOUNT, ModSeq.ZERO, Optional.empty(), (_, _, _) -> true);
 
@@ -164,7 +162,7 @@ class LivesTest {
     @Test
     void aDeletedAccountBeginsALifeAndIsRemovedWithoutTheSkippedIds() {
         node.statuses().close(ACCOUNT);
-        var _ = lives.begin(ACCOUNT, Optional.empty());
+        lives.begin(ACCOUNT, Optional.empty());
         assertTrue(rig.log().head(ACCOUNT).orElseThrow().isClosed());
 
         var batches = new AtomicInteger();
@@ -188,7 +186,7 @@ class LivesTest {
     @Test
     void aReplayContinuesInTheArchivesOfALaterCheckpoint() {
         AccountState before = owner().current();
-        var _ = lives.begin(ACCOUNT, Optional.empty());
+        lives.begin(ACCOUNT, Optional.empty());
         append(2);
         var isOvertaken = new AtomicBoolean();
 
@@ -199,7 +197,7 @@ class LivesTest {
                                 (_, seq, _) -> {
                                     if (seq.equals(before.seq())
                                             && isOvertaken.compareAndSet(false, true)) {
-                                        var _ = lives.begin(ACCOUNT, Optional.empty());
+                                        lives.begin(ACCOUNT, Optional.empty());
                                     }
                                     return true;
                                 });

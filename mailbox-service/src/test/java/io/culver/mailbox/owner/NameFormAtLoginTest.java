@@ -34,7 +34,7 @@ class NameFormAtLoginTest {
     }
 
     private void set(AccountOwner owner, Map<AnnotationName, Optional<Octets>> values) {
-        var _ = owner.execute(rig.newOp(), new Request.SetMetadata(Optional.empty(), values));
+        owner.execute(rig.newOp(), new Request.SetMetadata(Optional.empty(), values));
     }
 
     private Optional<String> found() {

@@ -56,10 +56,10 @@ class NewAccountTest {
         AccountId ada = accounts.findOrAdd(ADA).account();
         Map<QuotaResource, QuotaSetting> settings =
                 Map.of(QuotaResource.STORAGE, new QuotaSetting.AtMost(7));
-        var _ = node.owner(ada).execute(rig.newOp(), new Request.SetQuota(settings));
+        node.owner(ada).execute(rig.newOp(), new Request.SetQuota(settings));
         assertEquals(settings, rig.mail(node).quotaSettings(ada));
         for (int i = 0; i < CheckpointLimits.TAIL_ENTRIES; i++) {
-            var _ = rig.create(node.owner(ada), "mailbox " + i);
+            rig.create(node.owner(ada), "mailbox " + i);
         }
         Eventually.eventually(() -> rig.log().head(ada).orElseThrow().checkpoint().isPresent());
         node.statuses().close(ada);

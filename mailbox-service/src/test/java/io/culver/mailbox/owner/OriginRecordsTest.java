@@ -58,7 +58,7 @@ class OriginRecordsTest {
 
     private List<Origin> origins() {
         List<Origin> all = new ArrayList<>();
-        var _ = rig.owner().replay(Optional.empty(), (_, _, entry) -> all.add(entry.origin()));
+        rig.owner().replay(Optional.empty(), (_, _, entry) -> all.add(entry.origin()));
         return all;
     }
 

@@ -218,7 +218,7 @@ class OutlineTest {
                 new Request.AppendMessages(
                         new MailboxName("a"), List.of(OwnerRig.message(owner.newEmailIds(1))));
         var notified = new AtomicReference<>(ModSeq.ZERO);
-        var _ = node.listeners().listen(ACCOUNT, (seq, _) -> notified.set(seq));
+        node.listeners().listen(ACCOUNT, (seq, _) -> notified.set(seq));
         log.shut();
         Thread delivery = Thread.startVirtualThread(() -> owner.execute(rig.newOp(), request));
         Eventually.eventually(log::someoneWaits);
@@ -239,11 +239,10 @@ class OutlineTest {
         rig.append(node.owner(ACCOUNT), "a", 1);
         var other = (Answer.Created) rig.create(rig.owner(), "b");
         Map<MailboxId, ModSeq> notified = new HashMap<>();
-        var _ =
-                node.listeners()
-                        .listen(
-                                ACCOUNT,
-                                (seq, mailboxes) -> mailboxes.forEach(it -> notified.put(it, seq)));
+        node.listeners()
+                .listen(
+                        ACCOUNT,
+                        (seq, mailboxes) -> mailboxes.forEach(it -> notified.put(it, seq)));
         long before = loads();
 
         AppendResult delivered = rig.append(node.owner(ACCOUNT), "a", 1);

@@ -1,5 +1,6 @@
 package io.culver.mailbox.owner;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.directory.AccountDeletion;
 import io.culver.accounts.intent.Intents;
 import io.culver.accounts.store.Registry;
@@ -207,11 +208,13 @@ public final class OwnerRig {
         return new OpId(new UUID(random.nextLong(), random.nextLong()));
     }
 
+    @CanIgnoreReturnValue
     public Answer create(AccountOwner owner, String name) {
         return owner.execute(
                 newOp(), new Request.CreateMailbox(new MailboxName(name), Optional.empty()));
     }
 
+    @CanIgnoreReturnValue
     public AppendResult append(AccountOwner owner, String mailbox, int count) {
         List<NewMessage> messages =
                 Stream.generate(() -> owner.newEmailIds(1))
@@ -244,11 +247,11 @@ public final class OwnerRig {
 
     /** Places a legal hold, in a row that is no valid record. */
     public void hold() {
-        var _ = store.accounts().registry().add(holdRow());
+        store.accounts().registry().add(holdRow());
     }
 
     public void release() {
-        var _ = store.accounts().registry().delete(holdRow());
+        store.accounts().registry().delete(holdRow());
     }
 
     private static Registry.Row holdRow() {

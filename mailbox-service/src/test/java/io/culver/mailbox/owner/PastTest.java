@@ -152,9 +152,8 @@ class PastTest {
         changeRandomly(new Random(6), 16);
         assertEquals(Optional.empty(), rig.owner().changes().contentsSince(since, known));
         assertTrue(rig.owner().changes().contentsSinceSwept(since, since).orElseThrow().isReset());
-        var _ =
-                new AccountLives(rig.node(), rig.store().uidls(), new Random(7))
-                        .begin(OwnerRig.ACCOUNT, Optional.empty());
+        new AccountLives(rig.node(), rig.store().uidls(), new Random(7))
+                .begin(OwnerRig.ACCOUNT, Optional.empty());
         assertEquals(Optional.empty(), rig.owner().changes().contentsSinceSwept(since, since));
     }
 

@@ -122,7 +122,7 @@ class RecentMessagesTest {
     void atAStandbyOnlyItsOwnMailIsRecent() {
         var standby = new OwnerRig(2);
         var entries = rig.log().entries(ACCOUNT, ModSeq.ZERO, 100).stream().map(LogEntry::entry);
-        var _ = standby.owner().follower().append(entries.toList());
+        standby.owner().follower().append(entries.toList());
         AccountOwners promoted = standby.node();
         assertEquals(0, status(promoted));
 

@@ -83,7 +83,7 @@ class RetentionTest {
     }
 
     private void deleteA() {
-        var _ = rig.owner().execute(rig.newOp(), new Request.DeleteMailbox(A));
+        rig.owner().execute(rig.newOp(), new Request.DeleteMailbox(A));
     }
 
     private void assertNotKept(Instant time) {

@@ -70,7 +70,7 @@ class SpareEmailIdsTest {
         EmailId email = owner.newEmailIds(1);
         var request =
                 new Request.AppendMessages(new MailboxName("a"), List.of(OwnerRig.message(email)));
-        var _ = owner.execute(rig.newOp(), request);
+        owner.execute(rig.newOp(), request);
         return email.value();
     }
 

@@ -56,7 +56,7 @@ class SweeperTest extends SweptAccount {
         for (int day = 0; day < 32; day++) {
             clock.advance(Duration.ofDays(1));
             rig.append(node.owner(OwnerRig.ACCOUNT), B.value(), 1);
-            var _ = node.retention().sweep(OwnerRig.ACCOUNT);
+            node.retention().sweep(OwnerRig.ACCOUNT);
         }
 
         assertTrue(!isStored(0));

@@ -67,15 +67,14 @@ public abstract class OriginContract extends AccountContract {
     /** As a new node reads them. */
     private Map<String, Origin> recorded(Optional<Instant> since) {
         Map<String, Origin> found = new HashMap<>();
-        var _ =
-                owner().replay(
-                                since,
-                                (_, _, entry) -> {
-                                    found.put(
-                                            ((Change.Subscribed) entry.change()).name().value(),
-                                            entry.origin());
-                                    return true;
-                                });
+        owner().replay(
+                        since,
+                        (_, _, entry) -> {
+                            found.put(
+                                    ((Change.Subscribed) entry.change()).name().value(),
+                                    entry.origin());
+                            return true;
+                        });
         return found;
     }
 

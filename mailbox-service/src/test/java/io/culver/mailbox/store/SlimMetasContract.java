@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.ingest.ContentWriter;
@@ -55,6 +56,7 @@ public abstract class SlimMetasContract {
     }
 
     /** Returns the sealed meta. */
+    @CanIgnoreReturnValue
     protected Octets put(EmailId email, String mail) {
         MessageMeta meta = meta(ContentBlob.of(account, email), mail);
         writer().put(account, email, meta);
@@ -97,7 +99,7 @@ public abstract class SlimMetasContract {
     @Test
     void anIdThatIsUsedAgainCanBeSlimmedAgain() {
         for (String text : List.of("one", "two")) {
-            var _ = put(FIRST, "Subject: x\r\n\r\n" + text);
+            put(FIRST, "Subject: x\r\n\r\n" + text);
             slim().slim(account, List.of(FIRST));
             assertEquals(
                     text, find(FIRST).filter(StoredMeta::isSlim).orElseThrow().decode().preview());
@@ -107,7 +109,7 @@ public abstract class SlimMetasContract {
 
     @Test
     void aMetaWithoutItsHeaderStays() {
-        var _ = put(FIRST, "X: " + "x".repeat(MimeLimits.KEPT_HEADER_OCTETS_MAX) + "\r\n" + MAIL);
+        put(FIRST, "X: " + "x".repeat(MimeLimits.KEPT_HEADER_OCTETS_MAX) + "\r\n" + MAIL);
         slim().slim(account, List.of(FIRST));
         assertFalse(find(FIRST).orElseThrow().isSlim());
     }

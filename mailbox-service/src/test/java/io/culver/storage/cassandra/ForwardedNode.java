@@ -39,7 +39,7 @@ final class ForwardedNode implements AutoCloseable {
     private static void forward(Socket from, Socket to) {
         try (from;
                 to) {
-            var _ = from.getInputStream().transferTo(to.getOutputStream());
+            from.getInputStream().transferTo(to.getOutputStream());
         } catch (IOException _) {
             // One side has closed; the other is closed, too.
         }

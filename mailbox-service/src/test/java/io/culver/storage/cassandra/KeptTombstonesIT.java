@@ -41,13 +41,13 @@ class KeptTombstonesIT {
 
                 inEachTable(session, "DELETE FROM restored.%s USING TIMESTAMP 2 WHERE id = 1");
                 management.flush("restored");
-                var _ = management.nodetool("compact restored");
+                management.nodetool("compact restored");
                 inEachTable(session, "INSERT INTO restored.%s (id) VALUES (1) USING TIMESTAMP 1");
                 assertEquals(List.of("usual", "released"), tablesWithRow(session));
 
                 survey.keepTombstones(List.of("kept"), false);
                 management.flush("restored");
-                var _ = management.nodetool("compact restored");
+                management.nodetool("compact restored");
                 assertEquals(List.of("usual", "released"), tablesWithRow(session));
             }
         }

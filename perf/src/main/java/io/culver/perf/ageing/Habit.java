@@ -57,8 +57,8 @@ enum Habit {
     private void download(WholeCulver server, int count) throws IOException {
         try (Pop3Client session = server.pop3(login())) {
             for (int number = 1; number <= count; number++) {
-                var _ = session.lines("RETR " + number);
-                var _ = session.command("DELE " + number);
+                session.lines("RETR " + number);
+                session.command("DELE " + number);
             }
             String reply = session.command("QUIT");
             if (!reply.startsWith("+OK")) {

@@ -125,7 +125,7 @@ final class Years {
         }
         var mail = new BenchmarkMail(MailMixture.chosen());
         days(lab.size(3, 21), mail);
-        var _ = bucket.takeRequests();
+        bucket.takeRequests();
         statements.set(0);
         double rounds = server.count(ROUNDS);
         int days = lab.size(4, 14);
@@ -176,7 +176,7 @@ final class Years {
         accounts.forEach(server::sweep);
         long least = Long.MAX_VALUE;
         for (int round = 0; round < 3; round++) {
-            var _ = server.proxy().takeCosts();
+            server.proxy().takeCosts();
             accounts.forEach(server::sweep);
             least = Math.min(least, server.proxy().takeCosts().serialReads());
         }

@@ -1,5 +1,6 @@
 package io.culver.perf.cluster;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
@@ -70,10 +71,9 @@ final class CulverSite implements AutoCloseable {
         chunkLength.ifPresent(
                 it -> bench.ring().keyspaces().setChunkLength(cluster.keyspace(), METAS, it));
         try (var administration = cluster.administration()) {
-            var _ =
-                    administration.addAccount(
-                            new LoginName(TestAccount.NAME), Secret.of(TestAccount.PASSWORD));
-            var _ = new OperationsClient(administration.channel()).run(new AdoptBuckets());
+            administration.addAccount(
+                    new LoginName(TestAccount.NAME), Secret.of(TestAccount.PASSWORD));
+            new OperationsClient(administration.channel()).run(new AdoptBuckets());
         }
         passwordHash = bench.ring().keyspaces().passwordHash(cluster.keyspace(), TestAccount.NAME);
     }
@@ -132,7 +132,7 @@ final class CulverSite implements AutoCloseable {
             cluster.command(
                     "import", "--data=" + mailbox.data(), "--account", account, mbox.toString());
         }
-        var _ = compacted(); // a flush would use LZ4, whatever the table's compressor is
+        compacted(); // a flush would use LZ4, whatever the table's compressor is
     }
 
     void index(String account) throws IOException, InterruptedException {
@@ -173,6 +173,7 @@ final class CulverSite implements AutoCloseable {
         bench.ring().flush(cluster.keyspace());
     }
 
+    @CanIgnoreReturnValue
     Figures compacted() throws IOException {
         return bench.ring().compacted(cluster.keyspace());
     }

@@ -152,7 +152,7 @@ final class CulverSubject implements Subject {
                     culver.importInto(List.of(OLD), Duration.ofDays(365));
                     culver.index(OLD);
                     culver.move(OLD);
-                    var _ = culver.compacted();
+                    culver.compacted();
                 });
     }
 
@@ -200,7 +200,7 @@ final class CulverSubject implements Subject {
                 deliveries((_, it) -> absent.get(it % absent.size()))
                         .inRoundsOf(absent.size())
                         .after(this::evict);
-        var _ = work.round(Duration.ofDays(1)); // an account's very first mail is no usual one
+        work.round(Duration.ofDays(1)); // an account's very first mail is no usual one
         return work;
     }
 

@@ -47,7 +47,7 @@ final class ImapUsers {
     ImapClient select(String account) {
         ImapClient session = ImapClient.connectTlsTrustingAll(server);
         try {
-            var _ = session.read();
+            session.read();
             session.login(account, TestAccount.PASSWORD).orThrow();
             session.command("SELECT INBOX").orThrow();
             return session;

@@ -1,5 +1,6 @@
 package io.culver.perf.cluster;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,7 +38,7 @@ final class Work implements AutoCloseable {
 
     /** Runs a unit {@code count} times. */
     static void repeat(int clients, int count, Unit unit) throws IOException, InterruptedException {
-        var _ = new Work(clients, unit).inRoundsOf(count).round(Duration.ofDays(1));
+        new Work(clients, unit).inRoundsOf(count).round(Duration.ofDays(1));
     }
 
     /** Ends each round after this many units at the latest. */
@@ -73,6 +74,7 @@ final class Work implements AutoCloseable {
     }
 
     /** Begins units until the time is over or the round is full, and returns their number. */
+    @CanIgnoreReturnValue
     int round(Duration time) throws IOException, InterruptedException {
         int first = next.get();
         var left = new AtomicInteger(inRound);

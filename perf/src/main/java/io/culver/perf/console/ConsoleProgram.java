@@ -123,7 +123,7 @@ public final class ConsoleProgram {
         server.addAccounts(List.of(ADA));
         Path mbox = directory.resolve("mail.mbox");
         if (Files.notExists(mbox)) {
-            var _ = new BenchmarkMail(MailMixture.OLD).writeMbox(mbox, MESSAGES);
+            new BenchmarkMail(MailMixture.OLD).writeMbox(mbox, MESSAGES);
         }
         server.importMbox(ADA, mbox);
         change(server);
@@ -139,17 +139,10 @@ public final class ConsoleProgram {
                             .toList());
             Optional<QuotaAmount> none = Optional.empty();
             var domain = new DomainName(DOMAIN);
-            var _ =
-                    server.run(
-                            new AddDomain(domain, Optional.empty(), none, none, none, none, none));
-            var _ =
-                    server.run(
-                            AddAdministrator.of(
-                                    new LoginName(ADA),
-                                    List.of(domain),
-                                    false,
-                                    false,
-                                    Optional.empty()));
+            server.run(new AddDomain(domain, Optional.empty(), none, none, none, none, none));
+            server.run(
+                    AddAdministrator.of(
+                            new LoginName(ADA), List.of(domain), false, false, Optional.empty()));
             logIn(browser);
             measure(browser, "/preferences", "Log out");
             measure(browser, "/timeline", "Next page");

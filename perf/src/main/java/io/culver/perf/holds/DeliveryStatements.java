@@ -41,7 +41,7 @@ record DeliveryStatements(CulverBuild build, Path directory) {
             site.addAccounts(List.of("first", "before", "free", "held"));
             var _ = deliver(site, proxy, "first"); // meanwhile the node ends the work of its start
             String before = deliver(site, proxy, "before");
-            var _ = site.run(AddHold.of("order-17", new LoginName("held")));
+            site.run(AddHold.of("order-17", new LoginName("held")));
             return "statements during %s deliveries. Before any hold: %s. Beside one: %s. Under hold: %s"
                     .formatted(
                             DELIVERIES,

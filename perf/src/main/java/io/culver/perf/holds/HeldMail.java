@@ -35,16 +35,13 @@ final class HeldMail {
 
     HeldMail(SiteProcess server, int messages) {
         server.addAccounts(ACCOUNTS);
-        var _ =
-                server.run(
-                        new AddHold(
-                                MATTER, ACCOUNTS.stream().map(LoginName::new).toList(), List.of()));
+        server.run(new AddHold(MATTER, ACCOUNTS.stream().map(LoginName::new).toList(), List.of()));
         for (String account : ACCOUNTS) {
             try (ImapClient client = server.logIn(account)) {
                 fill(client, account, messages / ACCOUNTS.size());
             }
         }
-        var _ = server.run(new DeleteAccount(new LoginName(ACCOUNTS.getFirst()), true));
+        server.run(new DeleteAccount(new LoginName(ACCOUNTS.getFirst()), true));
     }
 
     /** For each message its account, its state and its SHA-256. */
@@ -75,7 +72,7 @@ final class HeldMail {
             client.command("EXPUNGE").orThrow();
         }
         // Waits for the index, whose work would otherwise be measured, too.
-        var _ = client.command("SEARCH BODY " + WORD);
+        client.command("SEARCH BODY " + WORD);
     }
 
     private void send(ImapClient client, String account, byte[] generated) {

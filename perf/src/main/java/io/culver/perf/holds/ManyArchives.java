@@ -41,7 +41,7 @@ record ManyArchives(CulverBuild build, Path directory, int archives) {
         try (SiteProcess primary = site();
                 SiteProcess standby = site()) {
             primary.addAccounts(List.of(ADA.value()));
-            var _ = primary.run(AddHold.of("order-17", ADA));
+            primary.run(AddHold.of("order-17", ADA));
             addArchives(primary);
             primary.start();
 

@@ -121,21 +121,20 @@ final class TenYears {
             }
             execute(owner, new Request.Expunge(inbox.id(), uid));
         }
-        var _ = node.retention().sweep(account);
+        node.retention().sweep(account);
     }
 
     private static void execute(AccountOwner owner, Request request) {
-        var _ = owner.execute(new OpId(UUID.randomUUID()), request);
+        owner.execute(new OpId(UUID.randomUUID()), request);
     }
 
     private long arrivals(AccountId account) {
         var count = new AtomicLong();
-        var _ =
-                node().owner(account)
-                        .replayAll((_, _, entry) -> {
-                            count.addAndGet(entry.change().contents().size());
-                            return true;
-                        });
+        node().owner(account)
+                .replayAll((_, _, entry) -> {
+                    count.addAndGet(entry.change().contents().size());
+                    return true;
+                });
         return count.get();
     }
 

@@ -3,6 +3,7 @@ package io.culver.perf.jmap;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -118,6 +119,7 @@ public final class JmapClient {
     }
 
     /** The same, but fails for an error. */
+    @CanIgnoreReturnValue
     public List<JsonNode> require(String... calls) throws IOException {
         List<JsonNode> responses = call(calls);
         for (JsonNode it : responses) {

@@ -75,12 +75,11 @@ final class MailScreens {
                 .orThrow();
         millis.put("resync, five changes", checked(resync(screen).get(4).path("list"), NEW));
         // The new mail goes again, so that each first screen shows real messages.
-        var _ =
-                jmap.require(
-                        "Email/changes sinceState: " + screen.get(2).path("state"),
-                        "Email/set "
-                                + JmapClient.idsOf(0, "Email/changes", "/created")
-                                        .replace("#ids", "#destroy"));
+        jmap.require(
+                "Email/changes sinceState: " + screen.get(2).path("state"),
+                "Email/set "
+                        + JmapClient.idsOf(0, "Email/changes", "/created")
+                                .replace("#ids", "#destroy"));
         millis.put(
                 "search",
                 checked(

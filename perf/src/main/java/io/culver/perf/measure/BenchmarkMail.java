@@ -1,5 +1,6 @@
 package io.culver.perf.measure;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.sample.GeneratedMail;
 import io.culver.sample.MailGenerator;
 import java.io.BufferedOutputStream;
@@ -49,6 +50,7 @@ public final class BenchmarkMail {
      *
      * @return the octets of the messages, before quoting
      */
+    @CanIgnoreReturnValue
     public long writeMbox(Path file, int count) throws IOException {
         long octets = 0;
         try (var out = new BufferedOutputStream(Files.newOutputStream(file), 1 << 20)) {

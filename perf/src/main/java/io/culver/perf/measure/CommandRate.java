@@ -21,13 +21,12 @@ public record CommandRate(String name, Sizes sizes) implements Measure {
 
     @Override
     public void run(MailServer server, Report report) throws InterruptedException {
-        var _ =
-                sizes.load(1)
-                        .run(
-                                server,
-                                report,
-                                Quantity.of("`" + name + "`", Unit.COMMANDS_PER_SECOND),
-                                _ -> new Repeater(server.login(), name));
+        sizes.load(1)
+                .run(
+                        server,
+                        report,
+                        Quantity.of("`" + name + "`", Unit.COMMANDS_PER_SECOND),
+                        _ -> new Repeater(server.login(), name));
     }
 
     private record Repeater(ImapClient client, String command) implements Load.Client {

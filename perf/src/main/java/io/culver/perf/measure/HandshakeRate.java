@@ -15,13 +15,12 @@ public record HandshakeRate(String name, Sizes sizes) implements Measure {
 
     @Override
     public void run(MailServer server, Report report) throws InterruptedException {
-        var _ =
-                sizes.load(CLIENTS)
-                        .run(
-                                server,
-                                report,
-                                Quantity.of(name, Unit.SESSIONS_PER_SECOND),
-                                _ -> new Visits(server));
+        sizes.load(CLIENTS)
+                .run(
+                        server,
+                        report,
+                        Quantity.of(name, Unit.SESSIONS_PER_SECOND),
+                        _ -> new Visits(server));
     }
 
     private record Visits(MailServer server) implements Load.Client {

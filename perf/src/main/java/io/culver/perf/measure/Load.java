@@ -1,5 +1,6 @@
 package io.culver.perf.measure;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.perf.report.Quantity;
 import io.culver.perf.report.Report;
 import io.culver.perf.report.Samples;
@@ -71,6 +72,7 @@ record Load(int clients, Duration warmUp, Duration time) {
      * The same, and reports the rate. For a server that is observed, also reports the costs of one
      * piece of work.
      */
+    @CanIgnoreReturnValue
     Outcome run(MailServer server, Report report, Quantity rate, Connector connector)
             throws InterruptedException {
         List<Usage> used = new ArrayList<>();

@@ -125,10 +125,8 @@ final class LoadAccounts {
                             names.size(),
                             REMOVED_AT_ONCE,
                             index -> {
-                                var _ =
-                                        client.run(
-                                                new DeleteAccount(
-                                                        new LoginName(names.get(index)), true));
+                                client.run(
+                                        new DeleteAccount(new LoginName(names.get(index)), true));
                                 onRemoved.run();
                             });
                 });

@@ -1,5 +1,6 @@
 package io.culver.perf.remote;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.perf.day.Command;
 import io.culver.perf.day.Day;
 import io.culver.perf.day.Deliveries;
@@ -70,7 +71,7 @@ final class PartRun {
             day.awaitConnected(CONNECT_TIME);
             day.pace(Mix.PROVIDER, options.rate(key) * people.accounts().size() / key.accounts());
             ticker.say("warming up: " + options.warmUp + " s");
-            var _ = watch(day, options.warmUp, "warm-up");
+            watch(day, options.warmUp, "warm-up");
             return measure(day);
         }
     }
@@ -100,6 +101,7 @@ final class PartRun {
                 steps);
     }
 
+    @CanIgnoreReturnValue
     private List<PartResult.Step> watch(Day day, int seconds, String what)
             throws InterruptedException {
         int length = Math.max(1, Math.ceilDiv(seconds, MAX_STEPS));

@@ -42,9 +42,7 @@ final class Accounts {
     /** Adds accounts whose password costs a real hash to check. All share that of the first. */
     static void addHashed(Trial trial, CulverCluster cluster, List<String> logins) {
         try (var administration = cluster.administration()) {
-            var _ =
-                    administration.addAccount(
-                            new LoginName(logins.getFirst()), Secret.of(PASSWORD));
+            administration.addAccount(new LoginName(logins.getFirst()), Secret.of(PASSWORD));
         }
         String hash = trial.keyspaces().passwordHash(cluster.keyspace(), logins.getFirst());
         cluster.addAccounts(logins.subList(1, logins.size()), hash);
@@ -71,7 +69,7 @@ final class Accounts {
     static ImapClient selecting(String login, InetSocketAddress frontEnd) {
         ImapClient client = ImapClient.connect(frontEnd);
         try {
-            var _ = client.read();
+            client.read();
             client.login(login, PASSWORD).orThrow();
             client.command("SELECT INBOX").orThrow();
             return client;

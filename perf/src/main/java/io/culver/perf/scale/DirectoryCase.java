@@ -80,7 +80,7 @@ final class DirectoryCase {
         trial.step("writing " + Findings.number(accounts) + " accounts");
         trial.keyspaces().addLogins(cluster.keyspace(), accounts - INDEXES + 1);
         try (var administration = cluster.administration()) {
-            var _ = administration.run(new DeleteAccount(new LoginName(Accounts.login(0)), false));
+            administration.run(new DeleteAccount(new LoginName(Accounts.login(0)), false));
         }
 
         trial.step("a search node checks for deleted accounts");

@@ -128,17 +128,14 @@ final class EventCases {
                         + " messages marked as read",
                 (double) node.processorTime().minus(before).toMillis() / 1e3,
                 5);
-        var _ =
-                operator.client()
-                        .run(
-                                new ConfirmEvents(
-                                        PANEL, Optional.empty(), List.of(receipts.getLast())));
+        operator.client()
+                .run(new ConfirmEvents(PANEL, Optional.empty(), List.of(receipts.getLast())));
 
         trial.forEach(
                 "delivering", accounts, it -> Accounts.deliver(Accounts.login(it + 1), cluster));
-        var _ = trial.awaitSilence(cluster);
+        trial.awaitSilence(cluster);
         cluster.proxy().delay(Duration.ofMillis(2));
-        var _ = cluster.proxy().takeCosts();
+        cluster.proxy().takeCosts();
         long begun = System.nanoTime();
         var _ = follow(operator, accounts);
         findings.rateAtLeast(

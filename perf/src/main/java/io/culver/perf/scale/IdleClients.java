@@ -29,7 +29,7 @@ final class IdleClients implements AutoCloseable {
                     for (InetSocketAddress frontEnd : frontEnds) {
                         ImapClient client = Accounts.selecting(Accounts.login(account), frontEnd);
                         idle.clients.add(client);
-                        var _ = client.idle();
+                        client.idle();
                     }
                 });
         return idle;

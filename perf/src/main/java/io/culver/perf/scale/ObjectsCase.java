@@ -80,7 +80,7 @@ final class ObjectsCase {
         start();
         try (AdministrationClient administration = cluster.administration()) {
             var operations = new OperationsClient(administration.channel());
-            var _ = operations.run(new AdoptBuckets());
+            operations.run(new AdoptBuckets());
             operations.follow(new ReturnObjects(), _ -> {}); // so that rounds move nothing yet
             fill();
             findings.note("download of one mailbox before, messages/s", download());
@@ -237,7 +237,7 @@ final class ObjectsCase {
         Map<String, Long> tables = new TreeMap<>();
         for (CassandraProcess node : ring) {
             try (Management management = node.manage()) {
-                var _ = management.nodetool(command + " " + cluster.keyspace());
+                management.nodetool(command + " " + cluster.keyspace());
                 for (String table :
                         List.of(
                                 "message_meta",

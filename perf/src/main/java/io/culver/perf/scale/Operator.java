@@ -51,7 +51,7 @@ record Operator(OperationsClient client) {
     }
 
     void run(String name, String arguments) {
-        var _ = client.run(operation(name, arguments));
+        client.run(operation(name, arguments));
     }
 
     Task await(long task) {

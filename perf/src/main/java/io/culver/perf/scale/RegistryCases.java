@@ -189,7 +189,7 @@ final class RegistryCases {
                         cluster.keyspace(),
                         1,
                         _ -> List.of("task", "queue", RecordJson.write(queue)));
-        var _ = cluster.proxy().takeCosts();
+        cluster.proxy().takeCosts();
 
         byte[] list =
                 "name,password\ndee@small.example,correct horse\n"
@@ -232,8 +232,8 @@ final class RegistryCases {
             Trial trial, CulverCluster cluster, List<Operator> nodes, int count)
             throws InterruptedException {
         trial.step(count + " tasks at once");
-        var _ = trial.awaitSilence(cluster);
-        var _ = cluster.proxy().takeCosts();
+        trial.awaitSilence(cluster);
+        cluster.proxy().takeCosts();
         Function<Integer, Long> start =
                 it -> startBringingBack(nodes.get(it % nodes.size()), Accounts.login(it));
         List<Long> tasks =
@@ -297,8 +297,8 @@ final class RegistryCases {
         if (!Accounts.deliver(login, cluster)) {
             throw new IOException("a delivery was refused");
         }
-        var _ = operator.client().run(new RenameMailbox(user, MailboxName.INBOX, lost));
-        var _ = operator.client().run(new DeleteMailbox(user, lost, true));
+        operator.client().run(new RenameMailbox(user, MailboxName.INBOX, lost));
+        operator.client().run(new DeleteMailbox(user, lost, true));
         var logIn = new LogIn(Optional.of(user), Secret.of(Accounts.PASSWORD), Optional.empty());
         synchronized (node) { // a small node hashes one password at a time
             return Operator.as(
@@ -312,8 +312,8 @@ final class RegistryCases {
             throws InterruptedException {
         trial.step(users.size() + " users bring mail back");
         Operator operator = Operator.at(cluster.mailboxes().getFirst(), trial);
-        var _ = trial.awaitSilence(cluster);
-        var _ = cluster.proxy().takeCosts();
+        trial.awaitSilence(cluster);
+        cluster.proxy().takeCosts();
         List<Long> tasks =
                 users.stream()
                         .gather(

@@ -55,7 +55,7 @@ final class SmallHeapCase {
 
     private static String select(CulverCluster cluster, String login) {
         try (ImapClient client = ImapClient.connect(cluster.imap().getFirst())) {
-            var _ = client.read();
+            client.read();
             var entered = client.login(login, Accounts.PASSWORD);
             return (entered.isOk() ? client.command("SELECT INBOX") : entered).status();
         }
@@ -75,7 +75,7 @@ final class SmallHeapCase {
             }
             client.login(SMALL, Accounts.PASSWORD).orThrow();
             client.command("SELECT INBOX").orThrow();
-            var _ = client.idle();
+            client.idle();
         }
         findings.atMost("clients in " + HEAP_MEBIBYTES + " MiB", clients, CLIENTS - 1);
         findings.none(

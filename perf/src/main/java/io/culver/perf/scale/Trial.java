@@ -1,5 +1,6 @@
 package io.culver.perf.scale;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.perf.scale.cassandra.Keyspaces;
 import io.culver.perf.server.CqlTraffic;
 import io.culver.perf.server.CulverCluster;
@@ -207,6 +208,7 @@ final class Trial {
     }
 
     /** Waits until what follows earlier commands, such as checkpoints, is over. */
+    @CanIgnoreReturnValue
     CqlTraffic awaitSilence(CulverCluster cluster) throws InterruptedException {
         CqlTraffic before;
         CqlTraffic after = cluster.proxy().traffic();

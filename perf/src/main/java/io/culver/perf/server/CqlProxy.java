@@ -1,5 +1,6 @@
 package io.culver.perf.server;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.perf.server.CqlTraffic.Count;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -87,6 +88,7 @@ public final class CqlProxy implements AutoCloseable {
     }
 
     /** The costs since the last call. */
+    @CanIgnoreReturnValue
     public CqlCosts takeCosts() {
         return Objects.requireNonNull(costs.getAndSet(CqlCosts.NONE));
     }

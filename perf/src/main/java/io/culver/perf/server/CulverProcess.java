@@ -192,7 +192,7 @@ public final class CulverProcess implements MailServer {
 
     /** Runs a full garbage collection, so that the log shows how much of the heap is in use. */
     public void collectGarbage() throws IOException, InterruptedException {
-        var _ = JvmCommands.run("GC.run", running(), directory.resolve("jcmd.log"));
+        JvmCommands.run("GC.run", running(), directory.resolve("jcmd.log"));
     }
 
     @Override

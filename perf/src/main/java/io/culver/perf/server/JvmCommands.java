@@ -1,5 +1,6 @@
 package io.culver.perf.server;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ final class JvmCommands {
      *
      * @param log a file for it
      */
+    @CanIgnoreReturnValue
     static List<String> run(String command, ServerProcess server, Path log)
             throws IOException, InterruptedException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();

@@ -79,7 +79,7 @@ public interface MailServer extends AutoCloseable {
     default void guess(String password) {
         try (ImapClient client = ImapClient.connect(plain())) {
             client.read();
-            var _ = client.login(TestAccount.NAME, password);
+            client.login(TestAccount.NAME, password);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.culver.perf.server;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.HostPort;
 import io.culver.model.Secret;
 import io.culver.model.Sha256;
@@ -44,6 +45,7 @@ public interface RunningSite extends Closeable {
 
     void start() throws IOException, InterruptedException;
 
+    @CanIgnoreReturnValue
     default <R extends Record> R run(Operation<?, R> operation) {
         return new OperationsClient(client().channel()).run(operation);
     }
@@ -71,7 +73,7 @@ public interface RunningSite extends Closeable {
             StoredFile file =
                     new OperationsClient(client().channel())
                             .upload("invitation", new ByteArrayInputStream(invitation.reveal()));
-            var _ = run(new FollowSite(HostPort.text(primary.link().address()), file));
+            run(new FollowSite(HostPort.text(primary.link().address()), file));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -92,7 +94,7 @@ public interface RunningSite extends Closeable {
 
     default ImapClient logIn(String name) {
         ImapClient session = ImapClient.connect(imap());
-        var _ = session.read();
+        session.read();
         session.login(name, TestAccount.PASSWORD).orThrow();
         return session;
     }

@@ -125,7 +125,7 @@ public final class WholeCulver implements AutoCloseable {
     /** A session that has selected INBOX. */
     public ImapClient inbox(String name) {
         ImapClient session = ImapClient.connect(imap);
-        var _ = session.read();
+        session.read();
         session.login(name, TestAccount.PASSWORD).orThrow();
         session.command("SELECT INBOX").orThrow();
         return session;

@@ -119,15 +119,14 @@ final class CommitRate {
 
     private void subscribeUntil(long end, AccountId account, String name) {
         for (boolean isSubscribed = true; System.nanoTime() < end; isSubscribed = !isSubscribed) {
-            var _ =
-                    service.mailboxes()
-                            .subscribe(
-                                    SubscribeRequest.newBuilder()
-                                            .setAccountId(IdCodec.encode(account))
-                                            .setOpId(LocalMailboxService.newOp())
-                                            .setName(name)
-                                            .setSubscribed(isSubscribed)
-                                            .build());
+            service.mailboxes()
+                    .subscribe(
+                            SubscribeRequest.newBuilder()
+                                    .setAccountId(IdCodec.encode(account))
+                                    .setOpId(LocalMailboxService.newOp())
+                                    .setName(name)
+                                    .setSubscribed(isSubscribed)
+                                    .build());
         }
     }
 }

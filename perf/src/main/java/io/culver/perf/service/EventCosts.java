@@ -153,10 +153,10 @@ final class EventCosts {
             }
             if (receiver != Receiver.NONE) {
                 var address = Optional.of(new ReceiverAddress(server.address().toString()));
-                var _ = new AddReceiver(NAME, Optional.empty(), List.of(), address).run(call);
+                new AddReceiver(NAME, Optional.empty(), List.of(), address).run(call);
             }
             append(receiver, ACCOUNTS); // meanwhile the first listing of positions ends
-            var _ = counted.take();
+            counted.take();
             Map<Long, Long> before = processorNanos();
             append(receiver, commits);
             long nanos =
@@ -164,14 +164,14 @@ final class EventCosts {
                             .mapToLong(it -> it.getValue() - before.getOrDefault(it.getKey(), 0L))
                             .sum();
             var cost = new Cost(nanos, counted.take());
-            var _ = new RemoveReceiver(NAME, Optional.empty()).run(call);
+            new RemoveReceiver(NAME, Optional.empty()).run(call);
             return cost;
         }
     }
 
     private void append(Receiver receiver, int count) throws Exception {
         for (int i = 0; i < count; i++) {
-            var _ = node.append(accounts.get(i % ACCOUNTS), "Mail", List.of(MESSAGE));
+            node.append(accounts.get(i % ACCOUNTS), "Mail", List.of(MESSAGE));
             if (receiver == Receiver.WORKING && !received.tryAcquire(1, TimeUnit.MINUTES)) {
                 throw new IOException("the receiver was not called");
             }

@@ -1,5 +1,6 @@
 package io.culver.perf.service;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.model.AccountId;
@@ -169,12 +170,13 @@ final class LargeAccount {
     }
 
     private interface Call {
+        @CanIgnoreReturnValue
         Object run() throws Exception;
     }
 
     private static double millis(Call call) throws Exception {
         long begin = System.nanoTime();
-        var _ = call.run();
+        call.run();
         return (System.nanoTime() - begin) / 1e6;
     }
 

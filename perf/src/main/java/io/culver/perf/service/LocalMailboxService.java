@@ -1,5 +1,6 @@
 package io.culver.perf.service;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.store.DirectoryEntry;
@@ -108,16 +109,16 @@ final class LocalMailboxService implements AutoCloseable {
     }
 
     void create(AccountId account, String mailbox) {
-        var _ =
-                mailboxes()
-                        .create(
-                                CreateRequest.newBuilder()
-                                        .setAccountId(IdCodec.encode(account))
-                                        .setOpId(newOp())
-                                        .setName(mailbox)
-                                        .build());
+        mailboxes()
+                .create(
+                        CreateRequest.newBuilder()
+                                .setAccountId(IdCodec.encode(account))
+                                .setOpId(newOp())
+                                .setName(mailbox)
+                                .build());
     }
 
+    @CanIgnoreReturnValue
     AppendResponse append(AccountId account, String mailbox, List<byte[]> messages)
             throws Exception {
         var call = MessagesGrpc.newBlockingV2Stub(server.channel()).append();

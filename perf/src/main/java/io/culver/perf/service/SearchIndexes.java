@@ -190,7 +190,7 @@ final class SearchIndexes {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
             try {
-                var _ = stub.query(request);
+                stub.query(request);
                 return;
             } catch (StatusRuntimeException e) {
                 if (System.nanoTime() > end) {

@@ -75,8 +75,8 @@ record FollowingRate(Sites sites, int accounts) {
             primary.link().setRoundTrip(ROUND_TRIP);
             String found = "";
             for (int round = 0; round < ROUNDS; round++) {
-                var _ = standby.run(new PauseSite());
-                var _ = Mta.deliverSome(primary, names, accounts);
+                standby.run(new PauseSite());
+                Mta.deliverSome(primary, names, accounts);
                 found = pass(new Counted(primary, ofPrimary), new Counted(standby, ofStandby));
             }
             primary.awaitComplete();
@@ -88,7 +88,7 @@ record FollowingRate(Sites sites, int accounts) {
         Reading there = primary.read();
         Reading here = standby.read();
         Duration store = sites.cassandraTime();
-        var _ = standby.site.run(new ResumeSite());
+        standby.site.run(new ResumeSite());
         // The passes of a paused standby take no time.
         while (passSeconds(standby.site.metrics()) - passSeconds(here.metrics) < 0.2) {
             Thread.sleep(Duration.ofMillis(200));

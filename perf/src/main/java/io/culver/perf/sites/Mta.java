@@ -1,5 +1,6 @@
 package io.culver.perf.sites;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.perf.measure.BenchmarkMail;
 import io.culver.perf.measure.DeliveryRate;
 import io.culver.perf.measure.MailMixture;
@@ -77,6 +78,7 @@ final class Mta implements AutoCloseable {
     }
 
     /** Delivers about this many messages, to the accounts in turn. Returns their number. */
+    @CanIgnoreReturnValue
     static int deliverSome(RunningSite site, List<String> accounts, int count) {
         var mta = new Mta(site, accounts, Duration.ZERO);
         try (mta) {

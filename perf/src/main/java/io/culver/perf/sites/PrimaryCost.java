@@ -74,7 +74,7 @@ record PrimaryCost(Sites sites, int accounts) {
                 SiteProcess standby = sites.embedded()) {
             primary.addAccounts(names);
             change(Standby.NONE, Standby.FOLLOWING, primary, standby);
-            var _ = Mta.deliverSome(primary, names, WARMING_ROUNDS * accounts);
+            Mta.deliverSome(primary, names, WARMING_ROUNDS * accounts);
             standby.awaitComplete();
             Standby last = Standby.FOLLOWING;
             for (Standby next : ORDER) {
@@ -107,16 +107,16 @@ record PrimaryCost(Sites sites, int accounts) {
             return;
         }
         if (to == Standby.NONE) {
-            var _ = primary.run(new RemoveSite("other"));
+            primary.run(new RemoveSite("other"));
             return;
         }
         if (from == Standby.NONE) {
             standby.follow(primary);
         }
-        var _ = standby.run(new ResumeSite());
+        standby.run(new ResumeSite());
         standby.awaitComplete();
         if (to == Standby.AWAY) {
-            var _ = standby.run(new PauseSite());
+            standby.run(new PauseSite());
         }
     }
 

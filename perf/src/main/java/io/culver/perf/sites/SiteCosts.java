@@ -81,9 +81,9 @@ record SiteCosts(Sites sites) {
             standby.follow(primary);
             standby.awaitComplete();
             found.add("an idle pass with 1000 accounts: " + ofPasses(primary, proxy));
-            var _ = standby.run(new PauseSite());
+            standby.run(new PauseSite());
             found.add("a delivery with a standby that is away: " + ofDeliveries(primary, proxy));
-            var _ = standby.run(new ResumeSite());
+            standby.run(new ResumeSite());
             for (int from = 1_000; from < most; from += ADDED_AT_ONCE) {
                 primary.addAccounts(Sites.names(from, Math.min(most, from + ADDED_AT_ONCE)));
                 primary.awaitComplete();
@@ -94,7 +94,7 @@ record SiteCosts(Sites sites) {
     }
 
     private static String ofDeliveries(SiteProcess primary, CqlProxy proxy) {
-        var _ = proxy.takeCosts();
+        proxy.takeCosts();
         var mta = new Mta(primary, Sites.names(0, 100), Duration.ZERO);
         try (mta) {
             mta.await(500);
@@ -108,7 +108,7 @@ record SiteCosts(Sites sites) {
         primary.awaitComplete();
         primary.awaitComplete();
         Thread.sleep(Duration.ofSeconds(1));
-        var _ = proxy.takeCosts();
+        proxy.takeCosts();
         List<CqlCosts> all = new ArrayList<>();
         while (all.size() < ROUNDS) {
             Thread.sleep(ROUND);
@@ -152,7 +152,7 @@ record SiteCosts(Sites sites) {
             }
             primary.kill();
             long begun = System.nanoTime();
-            var _ = standby.run(new PromoteSite(true, false));
+            standby.run(new PromoteSite(true, false));
             try (ImapClient session = standby.logIn(Sites.names(most - 1, most).getFirst())) {
                 session.command("SELECT INBOX").orThrow();
             }
@@ -169,7 +169,7 @@ record SiteCosts(Sites sites) {
     String copy(int messages) throws IOException, InterruptedException {
         List<String> accounts = Sites.names(0, 4);
         Path mbox = sites.directory().resolve("mail.mbox");
-        var _ = new BenchmarkMail(MailMixture.OLD).writeMbox(mbox, messages / accounts.size());
+        new BenchmarkMail(MailMixture.OLD).writeMbox(mbox, messages / accounts.size());
         try (SiteProcess primary = sites.embedded();
                 SiteProcess standby = sites.embedded()) {
             primary.addAccounts(accounts);

@@ -1,5 +1,6 @@
 package io.culver.perf.sites;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.Secret;
 import io.culver.node.feature.bucket.MoveObjects;
 import io.culver.node.feature.standby.AddSite;
@@ -61,7 +62,7 @@ public record SiteStorms(Sites sites, Storms storms, RandomGenerator random) {
                     RunningSite primary = pair.getFirst();
                     RunningSite standby = pair.getLast();
                     await(storm);
-                    var _ = primary.run(new MoveObjects(List.of()));
+                    primary.run(new MoveObjects(List.of()));
                     pair(primary, standby, kills);
                     primary.link().setRoundTrip(Duration.ofMillis(400));
                     await(storm);
@@ -165,8 +166,8 @@ public record SiteStorms(Sites sites, Storms storms, RandomGenerator random) {
                 step(true, second, () -> second.run(new PromoteSite(true, false)));
                 next.await(50);
                 old.await(50);
-                var _ = read(first, accounts, uids);
-                var _ = read(second, accounts, uids);
+                read(first, accounts, uids);
+                read(second, accounts, uids);
                 first.link().setCut(false);
                 first.link().setRoundTrip(Duration.ofMillis(100));
                 Eventually.eventually(() -> first.run(new ShowSite()).role().isFenced());
@@ -175,8 +176,8 @@ public record SiteStorms(Sites sites, Storms storms, RandomGenerator random) {
                 }
                 pair(second, first, true);
                 second.awaitComplete();
-                var _ = second.run(new DemoteSite(false));
-                var _ = first.run(new PromoteSite(false, false));
+                second.run(new DemoteSite(false));
+                first.run(new PromoteSite(false, false));
                 old.await(20);
             }
             List<Integer> found = read(first, accounts, uids);
@@ -192,6 +193,7 @@ public record SiteStorms(Sites sites, Storms storms, RandomGenerator random) {
         }
     }
 
+    @CanIgnoreReturnValue
     private static List<Integer> read(
             RunningSite site, List<String> accounts, Map<String, Integer> uids) {
         List<Integer> numbers = new ArrayList<>();

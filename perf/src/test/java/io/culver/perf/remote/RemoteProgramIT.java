@@ -82,7 +82,7 @@ class RemoteProgramIT {
                                         "culver.search.attachments",
                                         false)));
         administration = AdministrationClient.open(home.resolve("data"));
-        var _ = administration.addAccount(new LoginName(REAL_USER), Secret.of("correct horse"));
+        administration.addAccount(new LoginName(REAL_USER), Secret.of("correct horse"));
         data = " --data " + home.resolve("data");
         addresses =
                 "--server 127.0.0.1:%s,imap://127.0.0.1:%s --lmtp 127.0.0.1:%s"

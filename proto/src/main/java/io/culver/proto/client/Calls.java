@@ -1,5 +1,6 @@
 package io.culver.proto.client;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.Message;
 import io.culver.model.Attempt;
 import io.culver.model.MailError;
@@ -63,6 +64,7 @@ public final class Calls {
     }
 
     /** Makes a call that changes nothing. */
+    @CanIgnoreReturnValue
     public <T> T read(Supplier<T> call) {
         Retries retries = retries();
         while (true) {
@@ -113,6 +115,7 @@ public final class Calls {
      * As {@link #change(Message.Builder, Function, Predicate)}, for a request that changes
      * something whenever it succeeds.
      */
+    @CanIgnoreReturnValue
     public <Q extends Message.Builder, T> T change(Q request, Function<Q, T> call) {
         return change(request, call, response -> true);
     }
@@ -126,6 +129,7 @@ public final class Calls {
      * @param request the request without its operation id
      * @param hasEffect whether the response reports a change
      */
+    @CanIgnoreReturnValue
     public <Q extends Message.Builder, T> T change(
             Q request, Function<Q, T> call, Predicate<T> hasEffect) {
         OpId op = nextOpId();

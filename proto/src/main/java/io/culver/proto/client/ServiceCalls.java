@@ -1,5 +1,6 @@
 package io.culver.proto.client;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.proto.GrpcErrors;
@@ -36,6 +37,7 @@ public final class ServiceCalls {
     }
 
     /** Makes a call that changes something: if it gets no answer, the outcome is unknown. */
+    @CanIgnoreReturnValue
     public static <T> T change(Supplier<T> call) {
         try {
             return call.get();

@@ -119,15 +119,10 @@ class CallsTest {
 
     @Test
     void setsMayBeDoneAfterALostCall() {
-        var _ =
-                calls.change(
-                        DeleteRequest.newBuilder(),
-                        answering(
-                                List.of(
-                                        CallsTest::busy,
-                                        CallsTest::lost,
-                                        CallsTest::busy,
-                                        () -> "done")));
+        calls.change(
+                DeleteRequest.newBuilder(),
+                answering(
+                        List.of(CallsTest::busy, CallsTest::lost, CallsTest::busy, () -> "done")));
 
         assertEquals(List.of(false, false, true, true), marks);
     }

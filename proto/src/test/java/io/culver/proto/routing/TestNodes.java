@@ -115,14 +115,10 @@ final class TestNodes implements AutoCloseable {
     }
 
     void ask(Channel channel, AccountId account) {
-        var _ =
-                SearchGrpc.newBlockingStub(channel)
-                        .withWaitForReady()
-                        .withDeadlineAfter(10, TimeUnit.SECONDS)
-                        .advance(
-                                AdvanceRequest.newBuilder()
-                                        .setAccountId(IdCodec.encode(account))
-                                        .build());
+        SearchGrpc.newBlockingStub(channel)
+                .withWaitForReady()
+                .withDeadlineAfter(10, TimeUnit.SECONDS)
+                .advance(AdvanceRequest.newBuilder().setAccountId(IdCodec.encode(account)).build());
     }
 
     String receiverOf(AccountId account) {

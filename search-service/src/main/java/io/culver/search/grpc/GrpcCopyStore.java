@@ -1,5 +1,6 @@
 package io.culver.search.grpc;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
@@ -77,7 +78,7 @@ public final class GrpcCopyStore implements CopyStore {
                         .setOffset(offset)
                         .setOctets(OctetsCodec.encode(piece))
                         .build();
-        var _ = change(() -> bounded(mailbox.any(), SearchLimits.MAILBOX_CALL).write(request));
+        change(() -> bounded(mailbox.any(), SearchLimits.MAILBOX_CALL).write(request));
     }
 
     @Override
@@ -135,7 +136,7 @@ public final class GrpcCopyStore implements CopyStore {
     public void drop(AccountId account, Optional<UUID> version) {
         var request = DropIndexRequest.newBuilder().setAccountId(IdCodec.encode(account));
         version.ifPresent(it -> request.setVersion(IdCodec.encode(it)));
-        var _ = change(() -> of(account).drop(request.build()));
+        change(() -> of(account).drop(request.build()));
     }
 
     private static Optional<UUID> version(ByteString octets) {
@@ -160,6 +161,7 @@ public final class GrpcCopyStore implements CopyStore {
         }
     }
 
+    @CanIgnoreReturnValue
     private static <T> T change(Supplier<T> call) {
         try {
             return call.get();

@@ -293,7 +293,7 @@ public final class AccountIndex implements Closeable {
      */
     public void mergeDeletions() throws IOException {
         commit();
-        var _ = writer.forceMergeDeletes(false);
+        writer.forceMergeDeletes(false);
     }
 
     /** Records that no segment has text of the mail that the account has lost up to a change. */

@@ -1,5 +1,6 @@
 package io.culver.search.index;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.apache.lucene.index.QueryTimeout;
@@ -23,6 +24,7 @@ public final class Cancellation implements QueryTimeout {
      *
      * @throws CancelledException if cancelled first
      */
+    @CanIgnoreReturnValue
     public <T> T await(CompletableFuture<T> work) {
         try {
             CompletableFuture.anyOf(work, cancelled).join();

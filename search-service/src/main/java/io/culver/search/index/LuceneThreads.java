@@ -67,7 +67,7 @@ public final class LuceneThreads implements Executor, AutoCloseable {
 
     /** Drops waiting work and interrupts the rest, which must not use files: that closes them. */
     public void interrupt() {
-        var _ = threads.shutdownNow();
+        threads.shutdownNow();
     }
 
     /** Waits until all work is finished. */

@@ -1,5 +1,6 @@
 package io.culver.search.index;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.file.Volume;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -201,6 +202,7 @@ public final class OpenIndexes implements AutoCloseable {
     }
 
     /** Closes and deletes an account's index, but not its copy. False if it is in use. */
+    @CanIgnoreReturnValue
     public boolean evict(AccountId account) {
         retireAndClose(slot -> slot.account().equals(account) && slot.isUnused());
         var slot = new IndexSlot(account);

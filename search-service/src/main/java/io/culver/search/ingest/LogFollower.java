@@ -117,7 +117,7 @@ public final class LogFollower implements AutoCloseable {
 
     /** As {@link #start}, but waits for the run, and throws its failure. */
     void follow(AccountId account) {
-        var _ = new Cancellation().await(start(account));
+        new Cancellation().await(start(account));
     }
 
     /** The number of accounts whose long runs wait for others. */

@@ -1,5 +1,6 @@
 package io.culver.search.ingest;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mime.text.MailText;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
@@ -129,11 +130,10 @@ public final class RenewalPass {
                     isComplete &= whole == batch.size();
                     return true;
                 });
-        var _ =
-                run(() -> {
-                    index.delete(deleted);
-                    return true;
-                });
+        run(() -> {
+            index.delete(deleted);
+            return true;
+        });
     }
 
     /** A message that cannot be read completely keeps its entry, which may have more text. */
@@ -159,6 +159,7 @@ public final class RenewalPass {
     }
 
     /** Not on this thread, because an interrupt would close the index. */
+    @CanIgnoreReturnValue
     private <T> T run(LuceneThreads.Work<T> work) {
         try {
             return threads.submit(work).join();

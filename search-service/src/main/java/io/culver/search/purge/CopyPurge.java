@@ -28,7 +28,7 @@ public record CopyPurge(
         CopyStore.Found found = store.find(account);
         ModSeq copied = found.copy().map(IndexCopy::indexedSeq).orElse(ModSeq.ZERO);
         if (indexes.lastCommit(account).filter(it -> copied.isAfter(it.indexedSeq())).isPresent()) {
-            var _ = indexes.evict(account); // another node has served the account since
+            indexes.evict(account); // another node has served the account since
         }
         boolean isCopyDue = found.copy().filter(it -> lost.isAfter(it.purged())).isPresent();
         if (isOwn

@@ -1,5 +1,6 @@
 package io.culver.search.purge;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
@@ -33,7 +34,7 @@ public record IndexPurge(
         }
         Optional<OpenIndexes.Lease> borrowed = indexes.tryBorrow(account);
         if (borrowed.isEmpty()) {
-            var _ = indexes.evict(account); // the files of a first run that never ended
+            indexes.evict(account); // the files of a first run that never ended
             return;
         }
         try (OpenIndexes.Lease lease = borrowed.get()) {
@@ -88,14 +89,14 @@ public record IndexPurge(
     }
 
     private void change(Step step) {
-        var _ =
-                call(() -> {
-                    step.run();
-                    return true;
-                });
+        call(() -> {
+            step.run();
+            return true;
+        });
     }
 
     /** Not on this thread, because an interrupt would close the index. */
+    @CanIgnoreReturnValue
     private <T> T call(LuceneThreads.Work<T> work) {
         return threads.submit(work).join();
     }

@@ -4,6 +4,7 @@ import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
@@ -89,7 +90,7 @@ class OtherHistoryTest {
 
     /** Indexes an account of 20 messages, of which the last five will be lost. */
     private void indexLostMail(String directory) {
-        var _ = append(15, "kept");
+        append(15, "kept");
         ModSeq seq = append(5, "lost");
         try (SearchNode node = node(directory)) {
             assertEquals(numbers(16, 20), node.find(ANNE, LOST, seq));
@@ -108,6 +109,7 @@ class OtherHistoryTest {
         }
     }
 
+    @CanIgnoreReturnValue
     private ModSeq append(int count, String text) {
         ModSeq seq = ModSeq.ZERO;
         for (int i = 0; i < count; i++) {

@@ -1,5 +1,6 @@
 package io.culver.standalone.administration;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.model.AccountId;
@@ -81,6 +82,7 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
     }
 
     /** Runs an operation, and returns its last result. */
+    @CanIgnoreReturnValue
     public <R extends Record> R run(Operation<?, R> operation) {
         return operations().run(operation);
     }

@@ -137,10 +137,9 @@ public final class AccountFromBackup {
         }
         node.stop();
         for (String table : manifest.plan().loadedTables()) {
-            var _ =
-                    BackupFiles.link(
-                            files.sstables(table),
-                            node.directory(table, Objects.requireNonNull(tables.get(table))));
+            BackupFiles.link(
+                    files.sstables(table),
+                    node.directory(table, Objects.requireNonNull(tables.get(table))));
         }
         node.start();
     }

@@ -1,5 +1,6 @@
 package io.culver.standalone.backup;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.file.PrivateFiles;
 import io.culver.mailbox.limits.BackupLimits;
 import io.culver.storage.cassandra.ClusterSurvey;
@@ -136,6 +137,7 @@ final class BackupFiles {
      *
      * @return the data files, by their new names
      */
+    @CanIgnoreReturnValue
     static Map<String, Path> link(List<List<Path>> sstables, Path directory) throws IOException {
         Map<String, Path> data = new TreeMap<>();
         PrivateFiles.createDirectories(directory);

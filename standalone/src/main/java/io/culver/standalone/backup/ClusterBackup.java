@@ -322,7 +322,7 @@ public final class ClusterBackup {
                 node -> {
                     progress.step("copying from " + node.address());
                     for (String line : commands.copy(plan, node, directory)) {
-                        var _ = Shell.run("the copy of node " + node.address(), line);
+                        Shell.run("the copy of node " + node.address(), line);
                     }
                 });
     }
@@ -365,7 +365,7 @@ public final class ClusterBackup {
 
     private static void run(String what, Member node, String line)
             throws IOException, InterruptedException {
-        var _ = Shell.runOnNode(what + " of node " + node.address(), line);
+        Shell.runOnNode(what + " of node " + node.address(), line);
     }
 
     interface NodeJob {

@@ -128,7 +128,7 @@ public final class ClusterRestore {
             nodes.get().tryOnAll(trying, loader + " --help");
             nodes.get().check(files);
         } else {
-            var _ = Shell.run(trying, loader + " --help");
+            Shell.run(trying, loader + " --help");
             progress.step("checking the backup");
             files.checkContents(progress.counting("checked", manifest.octets()));
         }
@@ -203,12 +203,7 @@ public final class ClusterRestore {
             throws IOException, InterruptedException {
         progress.step(what);
         var streamed = new StreamedFiles(BackupFiles.link(sstables, place));
-        var _ =
-                Shell.run(
-                        what,
-                        loaderLine() + " " + Shell.quote(place),
-                        StreamedFiles.LIST,
-                        streamed);
+        Shell.run(what, loaderLine() + " " + Shell.quote(place), StreamedFiles.LIST, streamed);
         streamed.requireAll(what);
         PrivateFiles.deleteDirectory(place);
     }

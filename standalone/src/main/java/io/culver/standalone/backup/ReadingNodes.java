@@ -57,17 +57,13 @@ record ReadingNodes(List<Member> nodes, NodeCommands commands, Progress progress
         List<Path> sound = new ArrayList<>();
         List<Path> damaged = new ArrayList<>();
         try {
-            var _ =
-                    Shell.runOnNode(
-                            what,
-                            commands.call(node, "check", copy.directory()),
-                            CHECKED,
-                            it ->
-                                    (it.group(2).equals("OK") ? sound : damaged)
-                                            .add(
-                                                    copy.directory()
-                                                            .resolve(it.group(1))
-                                                            .normalize()));
+            Shell.runOnNode(
+                    what,
+                    commands.call(node, "check", copy.directory()),
+                    CHECKED,
+                    it ->
+                            (it.group(2).equals("OK") ? sound : damaged)
+                                    .add(copy.directory().resolve(it.group(1)).normalize()));
         } catch (BackupException e) {
             if (damaged.isEmpty()) {
                 throw e;
@@ -113,7 +109,7 @@ record ReadingNodes(List<Member> nodes, NodeCommands commands, Progress progress
                                         String.join(" ", part.keySet()),
                                         loader);
                         var streamed = new StreamedFiles(part);
-                        var _ = Shell.runOnNode(what, line, StreamedFiles.LIST, streamed);
+                        Shell.runOnNode(what, line, StreamedFiles.LIST, streamed);
                         streamed.requireAll(what);
                     });
                 }

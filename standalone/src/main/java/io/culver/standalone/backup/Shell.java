@@ -1,5 +1,6 @@
 package io.culver.standalone.backup;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -40,23 +41,27 @@ final class Shell {
      *
      * @param what names the line if it fails; the line itself may have a password
      */
+    @CanIgnoreReturnValue
     static List<String> run(String what, String line) throws IOException, InterruptedException {
         return run(what, line, NO_LINE, _ -> {});
     }
 
     /** The same, but passes on the lines that match a pattern instead of returning them. */
+    @CanIgnoreReturnValue
     static List<String> run(String what, String line, Pattern result, Consumer<MatchResult> results)
             throws IOException, InterruptedException {
         return run(what, line, result, results, false);
     }
 
     /** Runs a line of {@link NodeCommands}, and fails unless the node has printed the mark. */
+    @CanIgnoreReturnValue
     static List<String> runOnNode(String what, String line)
             throws IOException, InterruptedException {
         return runOnNode(what, line, NO_LINE, _ -> {});
     }
 
     /** The same, but passes on the lines that match a pattern instead of returning them. */
+    @CanIgnoreReturnValue
     static List<String> runOnNode(
             String what, String line, Pattern result, Consumer<MatchResult> results)
             throws IOException, InterruptedException {

@@ -96,7 +96,7 @@ record FileOfTask(OperationsClient client, CommandSpec spec, Output out) {
         out.line("written to %s", path);
         // What a pipe has taken may still be lost at its other end.
         if (!StandardStreams.isOutput(path)) {
-            var _ = client.run(new DeleteFile(file.value()));
+            client.run(new DeleteFile(file.value()));
         }
     }
 

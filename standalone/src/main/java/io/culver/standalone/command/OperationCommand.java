@@ -366,7 +366,7 @@ final class OperationCommand implements Callable<Integer>, Output {
             StandardStreams.write(
                     Path.of(path), spec, to -> client.download(file.value()).writeTo(to));
             line("written to %s", path);
-            var _ = connection.run(new DeleteFile(file.value()));
+            connection.run(new DeleteFile(file.value()));
         } catch (IOException _) {
             notes(file);
             failure("cannot write " + path + "; its lines are above");
@@ -391,7 +391,7 @@ final class OperationCommand implements Callable<Integer>, Output {
                             }
                         }
                     });
-            var _ = connection.run(new DeleteFile(file.value()));
+            connection.run(new DeleteFile(file.value()));
         }
     }
 

@@ -17,7 +17,7 @@ record RereadableFile(Path path, boolean isCopy) implements AccountMoves.Opener,
             var copy = new RereadableFile(Files.createTempFile("culver-", ".pack"), true);
             try (OutputStream out =
                     Files.newOutputStream(copy.path)) { // only its owner can read it
-                var _ = in.transferTo(out);
+                in.transferTo(out);
             } catch (IOException e) {
                 copy.close();
                 throw e;

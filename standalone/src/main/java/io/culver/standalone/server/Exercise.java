@@ -87,7 +87,7 @@ public final class Exercise {
     /** Imports {@link #MESSAGES} into INBOX. */
     public void fill() {
         for (int i = 0; i < MESSAGES; i += messages.size()) {
-            var _ = mail.append(MailboxName.INBOX, messages);
+            mail.append(MailboxName.INBOX, messages);
         }
     }
 

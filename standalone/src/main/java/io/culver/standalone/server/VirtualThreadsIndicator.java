@@ -44,7 +44,7 @@ final class VirtualThreadsIndicator implements HealthIndicator {
 
     CompletableFuture<HealthStatus> status() {
         var status = new CompletableFuture<HealthStatus>();
-        var _ = Thread.startVirtualThread(() -> status.complete(HealthStatus.UP));
+        Thread.startVirtualThread(() -> status.complete(HealthStatus.UP));
         return status.completeOnTimeout(
                 HealthStatus.DOWN, patience.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -82,7 +82,7 @@ class AccountCommandTest {
     private static boolean canLogIn(CulverServer server, String login) {
         try (var client =
                 ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             return client.login(login, Commands.PASSWORD).isOk();
         }
     }

@@ -126,7 +126,7 @@ class AddAccountsTest {
     private static void logIn(CulverServer server, String login) {
         try (var client =
                 ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             client.login(login, "secret").orThrow();
         }
     }

@@ -59,7 +59,7 @@ class CredentialCommandsTest {
     private String logIn(String password) {
         try (var client =
                 ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             return withoutTag(client.login("ada", password).tagged().text());
         }
     }
@@ -116,7 +116,7 @@ class CredentialCommandsTest {
         String password = run("app-password", "add", "ada", "backup", "--read-only").getFirst();
         try (var client =
                 ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             client.login("ada", password).orThrow();
             assertEquals("OK [READ-ONLY] SELECT completed", answer(client, "SELECT INBOX"));
             assertEquals("NO [NOPERM] Permission denied", answer(client, "CREATE new"));
@@ -202,7 +202,7 @@ class CredentialCommandsTest {
         String base64 = Base64.getEncoder().encodeToString(message.getBytes(UTF_8));
         try (var client =
                 ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             return client.command("AUTHENTICATE PLAIN " + base64).status();
         }
     }

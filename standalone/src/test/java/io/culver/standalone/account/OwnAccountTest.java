@@ -128,7 +128,7 @@ class OwnAccountTest {
     private boolean logsIn(LoginName name, String password) {
         try (var client =
                 ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             client.command("ID (\"name\" \"Phone\")").orThrow();
             return client.login(name.value(), password).isOk();
         }

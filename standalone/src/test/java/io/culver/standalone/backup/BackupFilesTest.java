@@ -119,7 +119,7 @@ class BackupFilesTest {
         for (Member node : plan.nodes()) {
             Files.createDirectories(backup().resolve(node.address()));
             for (String line : commands().copy(plan, node, backup())) {
-                var _ = Shell.run("the copy", line);
+                Shell.run("the copy", line);
             }
         }
         return new BackupFiles(plan, backup());
@@ -197,11 +197,9 @@ class BackupFilesTest {
     @Test
     void oneNodeDoesNotPassForTwo() throws Exception {
         var _ = copy();
-        var _ =
-                Shell.run(
-                        "copying",
-                        "cd %s; rm -r 10.0.0.2; cp -r 10.0.0.1 10.0.0.2"
-                                .formatted(Shell.quote(backup())));
+        Shell.run(
+                "copying",
+                "cd %s; rm -r 10.0.0.2; cp -r 10.0.0.1 10.0.0.2".formatted(Shell.quote(backup())));
         assertRefused(
                 "are of the same node", () -> new BackupFiles(plan, backup()).checkPresence());
     }
@@ -235,7 +233,7 @@ class BackupFilesTest {
     @Test
     void sstablesOfAllNodesGetNamesOfTheirOwn() throws Exception {
         Path links = folder.resolve("links");
-        var _ = BackupFiles.link(copy().sstables("login"), links);
+        BackupFiles.link(copy().sstables("login"), links);
         assertEquals("one", Files.readString(links.resolve("nb-1-big-Data.db")));
         assertEquals("two a", Files.readString(links.resolve("nb-2-big-Data.db")));
         assertFalse(Files.isSymbolicLink(links.resolve("nb-2-big-TOC.txt")));
@@ -403,10 +401,10 @@ class BackupFilesTest {
             assertFalse(Manifest.isIn(backup().resolve("2026-12-03T020000Z")));
             storage().keep(1, day(2));
             checkOnNodes(first);
-            var _ = Shell.run("mount", "mount -o remount,size=4m " + place);
+            Shell.run("mount", "mount -o remount,size=4m " + place);
             checkOnNodes(share(3));
         } finally {
-            var _ = Shell.run("umount", "umount " + place);
+            Shell.run("umount", "umount " + place);
         }
     }
 

@@ -198,7 +198,7 @@ class DamagedFilesTest {
     private static boolean servesAll(CulverServer server) {
         try (var client =
                 ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             if (!client.login(USER, Commands.PASSWORD).isOk()
                     || !client.command("SELECT INBOX").isOk()) {
                 return false;

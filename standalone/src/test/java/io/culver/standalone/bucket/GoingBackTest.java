@@ -118,7 +118,7 @@ class GoingBackTest {
                                 server.frontend().orElseThrow().address().orElseThrow())) {
             culver(0, "a", "account unpack src/test/past/c3b18df4/ada.culver");
             culver(0, "a", "account verify ada --content");
-            var _ = client.read();
+            client.read();
             client.login("ada@example.org", "a long enough secret").orThrow();
             assertHas(
                     "(MESSAGES 2)",

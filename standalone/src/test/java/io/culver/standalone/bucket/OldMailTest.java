@@ -117,7 +117,7 @@ class OldMailTest {
                                             .contains("example.org")));
         }
         bucket.objects().set(ObjectFault.AWAY, 1);
-        var _ = bucket.takeRequests();
+        bucket.takeRequests();
         try (BucketServer server = serve(Map.of());
                 ImapClient client = server.inbox()) {
             for (String command :
@@ -195,7 +195,7 @@ class OldMailTest {
     private long requests(Consumer<ImapClient> work) throws IOException {
         try (BucketServer server = serve(Map.of());
                 ImapClient client = server.inbox()) {
-            var _ = bucket.takeRequests();
+            bucket.takeRequests();
             work.accept(client);
             return bucket.takeRequests().size();
         }

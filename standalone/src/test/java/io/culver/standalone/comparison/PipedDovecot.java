@@ -74,7 +74,7 @@ public final class PipedDovecot {
             var address = new InetSocketAddress(bridge.getInetAddress(), bridge.getLocalPort());
             ImapClient client = ImapClient.connect(address);
             carry(bridge.accept(), imap());
-            var _ = client.read();
+            client.read();
             return client;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start Dovecot's imap", e);

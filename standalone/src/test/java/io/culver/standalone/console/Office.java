@@ -123,41 +123,38 @@ final class Office {
 
     private void addPeople() {
         Optional<QuotaAmount> none = Optional.empty();
-        var _ =
-                operator.run(
-                        new AddDomain(
-                                new DomainName("example.org"),
-                                Optional.of("Example Engines"),
-                                amount("1G"),
-                                none,
-                                none,
-                                amount("5000"),
-                                none));
+        operator.run(
+                new AddDomain(
+                        new DomainName("example.org"),
+                        Optional.of("Example Engines"),
+                        amount("1G"),
+                        none,
+                        none,
+                        amount("5000"),
+                        none));
         for (LoginName name : List.of(ADA, BOB, GRACE, SAM, MOVING)) {
-            var _ = operator.run(AddAccounts.of(name, Secret.of(PASSWORD)));
+            operator.run(AddAccounts.of(name, Secret.of(PASSWORD)));
         }
         // An operator cannot give such a name; LDAP and earlier versions can.
-        var _ = server.node().orElseThrow().core().accounts().accounts().findOrAdd(MALLORY);
-        var _ = operator.run(SetPassword.of(MALLORY, Secret.of(PASSWORD)));
+        server.node().orElseThrow().core().accounts().accounts().findOrAdd(MALLORY);
+        operator.run(SetPassword.of(MALLORY, Secret.of(PASSWORD)));
         Map.of(ADA, "Ada King", BOB, "Bob Miller", GRACE, "Grace Lee")
                 .forEach((name, person) -> operator.run(new SetPerson(name, person)));
-        var _ = operator.run(new ChangeAlias(ADA, new LoginName("ada.king@example.org"), false));
-        var _ =
-                operator.run(
-                        new ShareMailbox(
-                                BOB,
-                                MailboxName.INBOX,
-                                new Grantee(ADA.value()),
-                                new RightLetters("lrs"),
-                                Optional.empty()));
-        var _ =
-                operator.run(
-                        AddAdministrator.of(
-                                SAM,
-                                List.of(new DomainName("example.org")),
-                                true,
-                                false,
-                                Optional.empty()));
+        operator.run(new ChangeAlias(ADA, new LoginName("ada.king@example.org"), false));
+        operator.run(
+                new ShareMailbox(
+                        BOB,
+                        MailboxName.INBOX,
+                        new Grantee(ADA.value()),
+                        new RightLetters("lrs"),
+                        Optional.empty()));
+        operator.run(
+                AddAdministrator.of(
+                        SAM,
+                        List.of(new DomainName("example.org")),
+                        true,
+                        false,
+                        Optional.empty()));
         var chief =
                 AddAdministrator.of(
                         new LoginName("chief"), List.of(), false, false, Optional.empty());
@@ -169,7 +166,7 @@ final class Office {
         for (int i = 0; i < LoginHistoryLimits.ALARMING_GUESSES; i++) {
             try (ImapClient guesser = connect()) {
                 run(guesser, "ID (\"name\" \"Guesser " + i + "\")");
-                var _ = guesser.login(GRACE.value(), "an old one");
+                guesser.login(GRACE.value(), "an old one");
             }
         }
     }
@@ -184,24 +181,19 @@ final class Office {
                 empty(client, "Orders");
             }
         }
-        var _ =
-                operator.run(
-                        new ChangeQuota(GRACE, amount("2400"), Optional.empty(), Optional.empty()));
-        var _ =
-                AccountMovesGrpc.newBlockingStub(operator.channel())
-                        .holdAccount(
-                                HoldAccountRequest.newBuilder().setLogin(MOVING.value()).build());
+        operator.run(new ChangeQuota(GRACE, amount("2400"), Optional.empty(), Optional.empty()));
+        AccountMovesGrpc.newBlockingStub(operator.channel())
+                .holdAccount(HoldAccountRequest.newBuilder().setLogin(MOVING.value()).build());
     }
 
     /** Olivia has no password. The link has expired when the browser gets it. */
     private void addLogins() {
-        var _ =
-                server.node()
-                        .orElseThrow()
-                        .core()
-                        .accounts()
-                        .accounts()
-                        .findOrAdd(new LoginName("olivia@example.org"));
+        server.node()
+                .orElseThrow()
+                .core()
+                .accounts()
+                .accounts()
+                .findOrAdd(new LoginName("olivia@example.org"));
         secrets.put(
                 "CONSOLE_OLD_LINK", TextForms.format(operator.run(new MakeLoginLink(BOB)).link()));
         secrets.put("CONSOLE_PANEL", tokenWith("panel", Right.LINKS));
@@ -225,7 +217,7 @@ final class Office {
 
     private LoginName addWithMail(String login, String folder) {
         var name = new LoginName(login);
-        var _ = operator.run(AddAccounts.of(name, Secret.of(PASSWORD)));
+        operator.run(AddAccounts.of(name, Secret.of(PASSWORD)));
         try (ImapClient client = logIn(name, PASSWORD, "Desk Mail")) {
             add(client, folder, "Request", 6);
         }
@@ -233,14 +225,13 @@ final class Office {
     }
 
     private void shareInbox(LoginName owner, LoginName with) {
-        var _ =
-                operator.run(
-                        new ShareMailbox(
-                                owner,
-                                MailboxName.INBOX,
-                                new Grantee(with.value()),
-                                new RightLetters("lrswite"),
-                                Optional.empty()));
+        operator.run(
+                new ShareMailbox(
+                        owner,
+                        MailboxName.INBOX,
+                        new Grantee(with.value()),
+                        new RightLetters("lrswite"),
+                        Optional.empty()));
     }
 
     private void addTeam() {
@@ -254,16 +245,15 @@ final class Office {
         var script = new ScriptName("own");
         shareInbox(victor, SAM);
         var _ = appPassword(victor, "Stranger");
-        var _ =
-                operator.run(
-                        new PutScript(
-                                victor,
-                                script,
-                                new ScriptText("redirect \"spy@example.net\";"),
-                                Optional.empty()));
-        var _ = operator.run(new ActivateScript(victor, script, Optional.empty()));
+        operator.run(
+                new PutScript(
+                        victor,
+                        script,
+                        new ScriptText("redirect \"spy@example.net\";"),
+                        Optional.empty()));
+        operator.run(new ActivateScript(victor, script, Optional.empty()));
         var _ = addRule(victor, Optional.of("thief@example.net"));
-        var _ = operator.run(new SetSecondFactor(victor, Switch.ON, true));
+        operator.run(new SetSecondFactor(victor, Switch.ON, true));
         secrets.put(
                 "CONSOLE_RECOVERY_CODES",
                 operator.run(new RenewRecoveryCodes(victor, Optional.empty())).codes().stream()
@@ -291,15 +281,11 @@ final class Office {
         String rule = addRule(ADA, Optional.empty());
         try (var mta = new LmtpClient(server.lmtp().orElseThrow().address())) {
             mta.greet();
-            var _ =
-                    mta.deliver(
-                            ADA.value(),
-                            utf8(
-                                    "From: "
-                                            + SENDERS.get(1)
-                                            + "\r\nSubject: Spring offer\r\n\r\nText\r\n"));
+            mta.deliver(
+                    ADA.value(),
+                    utf8("From: " + SENDERS.get(1) + "\r\nSubject: Spring offer\r\n\r\nText\r\n"));
         }
-        var _ = operator.run(new RemoveRule(ADA, rule));
+        operator.run(new RemoveRule(ADA, rule));
     }
 
     /** Markup wherever a user, a sender or a program can write. */
@@ -351,7 +337,7 @@ final class Office {
 
     private ImapClient connect() {
         var client = ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow());
-        var _ = client.read();
+        client.read();
         return client;
     }
 

@@ -53,7 +53,7 @@ class DomainAdministratorsTest {
                         Optional.empty(),
                         Optional.of(2048L)));
         domains.add(new DomainName("foreign.example"), DomainSettings.NONE);
-        var _ = node.accounts().findOrAdd(ADA);
+        node.accounts().findOrAdd(ADA);
     }
 
     @AfterEach
@@ -98,7 +98,7 @@ class DomainAdministratorsTest {
     @Test
     void findNoNameOfAnotherDomain() {
         node.accounts().names().addAlias(ADA, new LoginName("secret@foreign.example"));
-        var _ = node.accounts().findOrAdd(new LoginName("eve@foreign.example"));
+        node.accounts().findOrAdd(new LoginName("eve@foreign.example"));
         node.accounts()
                 .names()
                 .addAlias(new LoginName("eve@foreign.example"), new LoginName("guest@own.example"));
@@ -123,7 +123,7 @@ class DomainAdministratorsTest {
                                     .limits()
                                     .of(QuotaResource.STORAGE);
             assertEquals(Optional.of(1024L), quota.get());
-            var _ = node.run(change("2K", Optional.empty()), on);
+            node.run(change("2K", Optional.empty()), on);
             assertEquals(
                     MailError.LIMIT,
                     assertThrows(

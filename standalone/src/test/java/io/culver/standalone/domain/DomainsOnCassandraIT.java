@@ -81,7 +81,7 @@ class DomainsOnCassandraIT {
 
     private static boolean add(BareNode on, String login) {
         try {
-            var _ = on.accounts().findOrAdd(new LoginName(login));
+            on.accounts().findOrAdd(new LoginName(login));
             return true;
         } catch (MailException refusal) {
             assertEquals(MailError.LIMIT, refusal.error(), refusal::toString);

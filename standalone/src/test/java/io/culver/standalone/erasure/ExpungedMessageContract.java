@@ -258,7 +258,7 @@ abstract class ExpungedMessageContract {
 
     private ImapClient inbox() {
         var client = ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow());
-        var _ = client.read();
+        client.read();
         client.login("ada", "correct horse").orThrow();
         client.command("SELECT INBOX").orThrow();
         return client;

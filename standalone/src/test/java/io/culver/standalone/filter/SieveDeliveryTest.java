@@ -111,7 +111,7 @@ class SieveDeliveryTest {
     void filesMailIfTheAbsenceNoteAndAScriptBothReply() throws IOException {
         String script =
                 "require [\"fileinto\", \"mailbox\", \"vacation\", \"include\"]; include \"culver-absence\"; vacation \"Away\"; fileinto :create \"Bills\";";
-        var _ = Commands.output(0, "absence", "set", "ada", "on", "--text=Away", "--data=" + data);
+        Commands.output(0, "absence", "set", "ada", "on", "--text=Away", "--data=" + data);
         activate(script);
         deliver();
         assertEquals(1, messages("Bills"));

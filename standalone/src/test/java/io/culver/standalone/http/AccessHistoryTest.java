@@ -193,14 +193,13 @@ class AccessHistoryTest extends JmapFixture {
 
     @Test
     void aMoveIsOneLineAndItsArrivalNone(@TempDir Path data) throws IOException {
-        var _ =
-                api.run(
-                        new ShareMailbox(
-                                new LoginName(ada.name()),
-                                MailboxName.INBOX,
-                                new Grantee("anyone"),
-                                new RightLetters("lr"),
-                                Optional.empty()));
+        api.run(
+                new ShareMailbox(
+                        new LoginName(ada.name()),
+                        MailboxName.INBOX,
+                        new Grantee("anyone"),
+                        new RightLetters("lr"),
+                        Optional.empty()));
         try (var other =
                         new ServedApi(
                                 data, Map.of("culver.store", "memory", "culver.warm-up", false));
@@ -239,7 +238,7 @@ class AccessHistoryTest extends JmapFixture {
         api.call(root, "account acts-for-others", "account", bob.name(), "setting", "on").ok();
         try (var imap =
                 ImapClient.connect(api.server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = imap.read();
+            imap.read();
             imap.command("AUTHENTICATE PLAIN " + plain(ada.name(), bob)).orThrow();
             imap.command("SETACL INBOX eve@example.org lr").orThrow();
         }
@@ -297,20 +296,15 @@ class AccessHistoryTest extends JmapFixture {
             var logins = LoginAdministrationGrpc.newBlockingStub(operator.channel());
             var factor = SetSecondFactorRequest.newBuilder().setLogin(ada.name());
             new EarlierCalls(operator).setPassword(new LoginName(ada.name()), "battery staple");
-            var _ =
-                    logins.addAppPassword(
-                            AddAppPasswordRequest.newBuilder()
-                                    .setLogin(ada.name())
-                                    .setName("a")
-                                    .build());
-            var _ =
-                    logins.revokeAppPassword(
-                            RevokeAppPasswordRequest.newBuilder()
-                                    .setLogin(ada.name())
-                                    .setName("a")
-                                    .build());
+            logins.addAppPassword(
+                    AddAppPasswordRequest.newBuilder().setLogin(ada.name()).setName("a").build());
+            logins.revokeAppPassword(
+                    RevokeAppPasswordRequest.newBuilder()
+                            .setLogin(ada.name())
+                            .setName("a")
+                            .build());
             for (boolean isRequired : List.of(false, true, false)) {
-                var _ = logins.setSecondFactor(factor.setRequired(isRequired).build());
+                logins.setSecondFactor(factor.setRequired(isRequired).build());
             }
         }
 

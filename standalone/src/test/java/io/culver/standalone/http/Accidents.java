@@ -55,7 +55,7 @@ final class Accidents {
     private void fill(JmapUser user, List<String> mailboxes) {
         try (ImapClient client = user.api().imap(user.name())) {
             for (String it : mailboxes) {
-                var _ = client.command("CREATE " + it);
+                client.command("CREATE " + it);
                 for (int i = 0; i < 4; i++) {
                     client.append(
                                     it,
@@ -238,7 +238,7 @@ final class Accidents {
     private void deleteByPop3(JmapUser user) throws IOException {
         steps.add("POP3 " + user.name());
         try (var client = Pop3Client.connect(user.api().server.pop3().orElseThrow().address())) {
-            var _ = client.logIn(user.name(), user.password()).command("DELE 1");
+            client.logIn(user.name(), user.password()).command("DELE 1");
             assertTrue(client.command("QUIT").startsWith("+OK"));
         }
     }

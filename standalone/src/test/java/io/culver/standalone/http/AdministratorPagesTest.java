@@ -47,7 +47,7 @@ class AdministratorPagesTest extends JmapFixture {
         as("domain add", "domain", domain, "storage", "1G");
         eve = add("eve@" + domain);
         boss = add("boss@" + domain);
-        var _ = api.administrator(boss, false, false, domain);
+        api.administrator(boss, false, false, domain);
         own = Browser.of(api, boss);
         provider = new Browser(api);
         provider.post("/login/token", "token", root);
@@ -273,7 +273,7 @@ class AdministratorPagesTest extends JmapFixture {
 
         own.post("/manage/alias", "account", eve, "alias", "info");
         assertSays(own.post("/manage/alias", "account", boss, "alias", "info"), eve);
-        var _ = api.administrator(eve, true, false, "elsewhere.example");
+        api.administrator(eve, true, false, "elsewhere.example");
         assertSays(
                 own.get("/accounts"),
                 boss + " administrator",
@@ -326,7 +326,7 @@ class AdministratorPagesTest extends JmapFixture {
         try (var large = JmapUser.serve(data, StoreKeys.MEMORY)) {
             MailboxNode node = large.server.node().orElseThrow();
             for (int i = 0; i < 250; i++) {
-                var _ = node.core().accounts().accounts().findOrAdd(new LoginName("user" + i));
+                node.core().accounts().accounts().findOrAdd(new LoginName("user" + i));
             }
             var browser = new Browser(large);
             assertSays(

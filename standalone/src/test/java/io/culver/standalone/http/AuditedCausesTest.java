@@ -57,7 +57,7 @@ class AuditedCausesTest extends JmapFixture {
         api.awaited(root, api.call(root, "domain suspend", "domain", "unpaid.example")).ok();
         try (var client =
                 ImapClient.connect(api.server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             assertFalse(client.login(name, ServedApi.PASSWORD).isOk());
         }
         assertEquals(

@@ -67,11 +67,10 @@ final class Browser {
                 .forEach(it -> cookies.put(it.split("=", 2)[0], it.split(";", 2)[0]));
         if (response.body().contains("id=\"task-progress\"")) {
             String path = response.uri().getRawPath() + "?" + response.uri().getRawQuery();
-            var _ =
-                    api.run(
-                            new AwaitTask(
-                                    Long.parseLong(path.replaceFirst(".*task=(\\d+).*", "$1")),
-                                    Optional.empty()));
+            api.run(
+                    new AwaitTask(
+                            Long.parseLong(path.replaceFirst(".*task=(\\d+).*", "$1")),
+                            Optional.empty()));
             return get(path);
         }
         return response.headers()

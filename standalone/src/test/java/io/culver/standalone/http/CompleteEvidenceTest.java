@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.net.LmtpClient;
 import java.io.IOException;
@@ -48,6 +49,7 @@ class CompleteEvidenceTest extends JmapFixture {
         api.call(officer, "hold add", "matter", matter, "accounts", List.of(user.name())).ok();
     }
 
+    @CanIgnoreReturnValue
     private JsonNode run(String command, String criterion, String... values) {
         return api.awaited(
                         officer,
@@ -80,13 +82,11 @@ class CompleteEvidenceTest extends JmapFixture {
                                 .formatted(
                                         ada.upload(
                                                 "if size :over 1M { redirect \"far@example.net\"; } discard;")));
-        var _ = ada.call("SieveScript/set", "onSuccessActivateScript: '%s'".formatted(script));
+        ada.call("SieveScript/set", "onSuccessActivateScript: '%s'".formatted(script));
         try (var mta = new LmtpClient(api.server.lmtp().orElseThrow().address())) {
             mta.greet();
-            var _ =
-                    mta.deliver(
-                            ada.name(),
-                            "Subject: thrown away\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            mta.deliver(
+                    ada.name(), "Subject: thrown away\r\n\r\n".getBytes(StandardCharsets.UTF_8));
         }
         Eventually.eventually(() ->
                 !api.call(root, "message undelivered", "account", ada.name())
@@ -110,7 +110,7 @@ class CompleteEvidenceTest extends JmapFixture {
     @Test
     void isIncompleteIfTheAddressHasANewAccount() throws IOException {
         api.call(root, "account delete", "account", ada.name()).ok();
-        var _ = addNamed(ada.name());
+        addNamed(ada.name());
         assertTrue(export("text").contains("INCOMPLETE"));
     }
 
@@ -118,17 +118,16 @@ class CompleteEvidenceTest extends JmapFixture {
     void namesNoOtherSuspect() throws IOException {
         JmapUser other = JmapUser.add(api, root);
         hold(other);
-        var _ = run("hold search", "custodians", other.name());
+        run("hold search", "custodians", other.name());
         assertFalse(export("custodians", ada.name()).contains(other.name()));
     }
 
     @ParameterizedTest
     @CsvSource({"address, @bücher.example", "text, the secret price", "to, blind@example.org"})
     void findsWhatAReaderWould(String criterion, String value) throws IOException {
-        var _ =
-                ada.append(
-                        "INBOX",
-                        "Delivered-To: blind@example.org\nFrom: a@xn--bcher-kva.example\nSubject: wanted\n\n> the secret\n> price\n");
+        ada.append(
+                "INBOX",
+                "Delivered-To: blind@example.org\nFrom: a@xn--bcher-kva.example\nSubject: wanted\n\n> the secret\n> price\n");
         assertTrue(export(criterion, value).contains("wanted"));
     }
 

@@ -260,7 +260,7 @@ class ConsoleLoginsTest {
     @Test
     void administratorsNeedASecondFactorAndARecoveryCodeIsOneOnce() {
         String sam = add("sam@a.example", ServedApi.HASH);
-        var _ = api.administrator(sam, false, false);
+        api.administrator(sam, false, false);
         Browser browser = Browser.of(api, sam);
         assertSays(browser.get("/accounts"), "You may not do that", "This login lacks your rights");
         assertEquals(403, new Browser(api).post("/login/token", "token", root).status());

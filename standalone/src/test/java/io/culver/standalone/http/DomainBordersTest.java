@@ -122,7 +122,7 @@ class DomainBordersTest {
     @Test
     void endsAStreamWithTheRightsOfItsUser() {
         add("boss@a.org");
-        var _ = api.administrator("boss@a.org", false, false, "a.org");
+        api.administrator("boss@a.org", false, false, "a.org");
         String login = api.logIn("boss@a.org", ServedApi.PASSWORD);
         api.call(login, "receiver add", "name", "r", "domain", "a.org").ok();
         var follow = api.request(login, "/api/v1/event/follow?name=r&domain=a.org");
@@ -141,7 +141,7 @@ class DomainBordersTest {
     @Test
     void asksAnAdministratorForThePasswordOfTheirOwnSecondFactor() {
         add("it@a.org");
-        var _ = api.administrator("it@a.org", false, false, "a.org");
+        api.administrator("it@a.org", false, false, "a.org");
         String login = api.logIn("it@a.org", ServedApi.PASSWORD);
         assertEquals(
                 403,

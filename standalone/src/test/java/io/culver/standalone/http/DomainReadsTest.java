@@ -146,7 +146,7 @@ class DomainReadsTest {
             List<Long> counts = new ArrayList<>();
             for (String half : List.of("a", "b")) {
                 for (int i = 0; i < 1_100; i++) {
-                    var _ = node.core().accounts().accounts().findOrAdd(new LoginName(half + i));
+                    node.core().accounts().accounts().findOrAdd(new LoginName(half + i));
                 }
                 IntStream.range(0, 12).forEach(it -> addDomain(node, half + it + ".example"));
                 var body = (Response.Whole) console.answer(request).body();
@@ -191,7 +191,7 @@ class DomainReadsTest {
         try {
             Operation<?, ?> operation = RecordJson.readArguments(type, arguments);
             node.access().access().check(operation, caller);
-            var _ = node.dispatcher().run(operation, caller);
+            node.dispatcher().run(operation, caller);
             return "done";
         } catch (MailException refusal) {
             return refusal.error().name();
@@ -201,7 +201,7 @@ class DomainReadsTest {
     private static void addDomain(MailboxNode node, String name) {
         var domain = new DomainName(name);
         var user = new LoginName("user@" + name);
-        var _ = node.core().accounts().accounts().findOrAdd(user);
+        node.core().accounts().accounts().findOrAdd(user);
         Stream.<Operation<?, ?>>of(
                         new AddToGroup(new GroupName("staff@" + name), user),
                         AddAdministrator.of(user, List.of(domain), false, false, Optional.empty()),

@@ -124,7 +124,7 @@ class GroupsAndSuspensionsTest {
         String ada = adaOf("late.example");
         run("account alias", "account", ada, "alias", "king@good.example");
         var jmap = new JmapUser(api, ada, "");
-        var _ = jmap.session();
+        jmap.session();
         Browser console = Browser.of(api, ada);
         try (ImapClient imap = api.imap(ada);
                 ImapClient neighbour = api.imap(adaOf("good.example"));

@@ -78,8 +78,8 @@ class HoldExportTest {
 
     /** An account and a matter of this name. Its mail is old, and deleted. */
     private void hold(String name) {
-        var _ = api.run(AddAccounts.of(new LoginName(name), Secret.of(ServedApi.PASSWORD)));
-        var _ = api.run(AddHold.of(name, new LoginName(name)));
+        api.run(AddAccounts.of(new LoginName(name), Secret.of(ServedApi.PASSWORD)));
+        api.run(AddHold.of(name, new LoginName(name)));
         try (ImapClient client = api.imap(name)) {
             for (String it : List.of(MAIL, DOCUMENT)) {
                 client.append(

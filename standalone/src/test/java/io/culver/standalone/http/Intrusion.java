@@ -93,7 +93,7 @@ public final class Intrusion {
                         "SieveScript",
                         "name: 's%s', blobId: '%s'"
                                 .formatted(random.nextLong(), user.upload(text)));
-        var _ = user.call("SieveScript/set", "onSuccessActivateScript: '%s'".formatted(script));
+        user.call("SieveScript/set", "onSuccessActivateScript: '%s'".formatted(script));
 
         lockOut();
 

@@ -239,7 +239,7 @@ class JmapCreationTest extends JmapFixture {
     void copiesBetweenAccountsButKeepsUploadsToTheirUser() {
         JmapUser bob = JmapUser.add(api, root);
         bob.imap("SETACL INBOX " + ada.name() + " lriw");
-        var _ = ada.session();
+        ada.session();
         JmapUser guest = ada.in(bob);
         String id = draft("subject: 'moved', keywords: {a: true}");
         String from = "fromAccountId: '" + ada.account() + "', ";
@@ -425,7 +425,7 @@ class JmapCreationTest extends JmapFixture {
             slow.setSoTimeout(20_000);
             for (int minute = 1; minute <= 55; minute++) { // the login has an hour
                 clock.lag(Duration.ofMinutes(-minute));
-                var _ = user.session();
+                user.session();
                 if (minute == 5 || minute == 55) {
                     assertFalse(JmapCoreTest.hasAnswer(slow));
                     slow.getOutputStream().write('a');

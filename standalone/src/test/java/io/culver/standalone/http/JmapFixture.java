@@ -1,5 +1,6 @@
 package io.culver.standalone.http;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -45,6 +46,7 @@ abstract class JmapFixture {
         return new JmapUser(api, name, user.account());
     }
 
+    @CanIgnoreReturnValue
     JmapUser addNamed(String name) {
         return rename(JmapUser.add(api, root), name);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.node.admin.cluster.ShowCluster;
@@ -71,6 +72,7 @@ class JmapPushOnCassandraIT {
         return CulverServer.start(Settings.of(all));
     }
 
+    @CanIgnoreReturnValue
     private JsonNode call(String method, String arguments) throws Exception {
         String body =
                 JmapUser.json(
@@ -96,7 +98,7 @@ class JmapPushOnCassandraIT {
     private static void imap(CulverServer frontEnd, String user, String command) {
         try (var client =
                 ImapClient.connect(frontEnd.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             client.login(user, "right").orThrow();
             client.command(command).orThrow();
         }
@@ -120,25 +122,23 @@ class JmapPushOnCassandraIT {
                                     .filter(it -> it.weight() == 100)
                                     .count()
                             == 2);
-            var _ = administration.addAccount(new LoginName("bob"), Secret.of("right"));
+            administration.addAccount(new LoginName("bob"), Secret.of("right"));
             for (int i = 0; i < OWNERS; i++) {
-                var _ = administration.addAccount(new LoginName("u" + i), Secret.of("right"));
+                administration.addAccount(new LoginName("u" + i), Secret.of("right"));
                 imap(frontEnd, "u" + i, "SETACL INBOX bob lr");
                 imap(frontEnd, "bob", "SUBSCRIBE \"Other Users/u" + i + "/INBOX\"");
             }
-            var _ =
-                    call(
-                            "PushSubscription/set",
-                            "create: {a: {deviceClientId: 'd', url: '%s', %s}}"
-                                    .formatted(service.origin(), service.keys()));
+            call(
+                    "PushSubscription/set",
+                    "create: {a: {deviceClientId: 'd', url: '%s', %s}}"
+                            .formatted(service.origin(), service.keys()));
             JsonNode code = service.decrypt(service.pushes.take());
-            var _ =
-                    call(
-                            "PushSubscription/set",
-                            "update: {%s: {verificationCode: %s}}"
-                                    .formatted(
-                                            code.path("pushSubscriptionId"),
-                                            code.path("verificationCode")));
+            call(
+                    "PushSubscription/set",
+                    "update: {%s: {verificationCode: %s}}"
+                            .formatted(
+                                    code.path("pushSubscriptionId"),
+                                    code.path("verificationCode")));
             eventually(() -> entered(first) + entered(second) >= OWNERS);
             assertTrue(entered(first) > 0 && entered(second) > 0);
             for (int i = 0; i < OWNERS; i++) {

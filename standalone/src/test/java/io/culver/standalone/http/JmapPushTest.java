@@ -312,7 +312,7 @@ class JmapPushTest extends JmapFixture {
                                 HttpResponse.BodyHandlers.ofLines())
                         .body()) {
             api.call(root, command, arguments).ok();
-            var _ = user.session(); // instead of five minutes
+            user.session(); // instead of five minutes
             String state = user.call(type + "/get", "").path("state").toString();
             assertTrue(events.anyMatch(it -> it.contains(state)));
         }
@@ -338,7 +338,7 @@ class JmapPushTest extends JmapFixture {
 
     /** Fetches the guest's session, and waits until the account pushes to guests. */
     private void enter(JmapUser guest) {
-        var _ = guest.session();
+        guest.session();
         eventually(() ->
                 ada.imapResponse("GETMETADATA (DEPTH infinity) \"\" /private/vendor/culver")
                         .contains("guest-push-until"));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +23,7 @@ class JmapQueryTest extends JmapFixture {
      * A and B are a thread in INBOX. A is flagged, and seen only in one of its two copies. C is in
      * Trash.
      */
+    @CanIgnoreReturnValue
     private List<String> fill() {
         List<String> ids =
                 List.of(
@@ -157,12 +159,12 @@ class JmapQueryTest extends JmapFixture {
     /** RFC 8620 §5.2 */
     @Test
     void aGuestStartsAnewWhenAGroupChangesWhatTheyRead() {
-        var _ = fill();
+        fill();
         JmapUser guest = JmapUser.add(api, root).in(ada);
         api.call(root, "group add", "group", "team@example.org", "user", ada.name()).ok();
         // In this order, no entry of the log shows a member only Trash.
         ada.imap("SETACL INBOX $team@example.org lr", "SETACL Trash " + guest.name() + " lr");
-        var _ = guest.session();
+        guest.session();
         String before = guest.state();
         api.call(root, "group add", "group", "team@example.org", "user", guest.name()).ok();
         assertEquals(
@@ -172,11 +174,11 @@ class JmapQueryTest extends JmapFixture {
 
     @Test
     void aGuestWhoJoinsAGroupGetsItsMailIfTheLogHasTheirFormerView() {
-        var _ = fill();
+        fill();
         JmapUser guest = JmapUser.add(api, root).in(ada);
         api.call(root, "group add", "group", "crew@example.org", "user", ada.name()).ok();
         ada.imap("SETACL Trash " + guest.name() + " lr", "SETACL INBOX $crew@example.org lr");
-        var _ = guest.session();
+        guest.session();
         String before = guest.state();
         Set<String> known =
                 new HashSet<>(JmapUser.texts(guest.call("Email/query", "").path("ids")));
@@ -239,7 +241,7 @@ class JmapQueryTest extends JmapFixture {
                         + "]";
         JmapUser guest = JmapUser.add(api, root).in(ada);
         ada.imap("SETACL INBOX " + guest.name() + " lr");
-        var _ = guest.session();
+        guest.session();
         assertEquals(json(thread), guest.call("Thread/get", "ids: " + thread).path("notFound"));
         assertEquals(List.of("INBOX"), guest.call("Mailbox/get", "").findValuesAsText("name"));
     }

@@ -31,7 +31,7 @@ class JmapSendersTest extends SendingFixture {
         assertEquals("", send(mail));
         assertEquals("MAIL FROM:<" + shop + ">", relay.accepted().getLast().mail());
 
-        var _ = addNamed(shop);
+        addNamed(shop);
         assertEquals("forbiddenMailFrom", send(mail));
         assertEquals("forbiddenFrom", sendAs(ada, shop));
         assertEquals("OK " + shop, sendersForPostfix(shop));

@@ -241,7 +241,7 @@ class JmapSetTest extends JmapFixture {
         String own = ada.append("INBOX", MAIL);
         JmapUser guest = JmapUser.add(api, root).in(ada);
         ada.imap("SELECT INBOX", "COPY 1 Archive", "SETACL INBOX " + guest.name() + " lrs");
-        var _ = guest.session();
+        guest.session();
         String id = guest.call("Email/query", "").at("/ids/0").asText();
         String inbox = guest.id("INBOX");
         String hidden = "F" + (Long.parseLong(inbox.substring(1)) + 1);

@@ -166,7 +166,7 @@ class JmapSieveTest extends JmapFixture {
         String blob = set(activating(blob(FORWARD))).requiredAt("/created/a/blobId").asText();
         JmapUser bob = JmapUser.add(api, root).in(ada);
         ada.imap("SETACL INBOX " + bob.name() + " lrswia");
-        var _ = bob.session();
+        bob.session();
         assertEquals("accountNotSupportedByMethod", bob.error(TYPE + "/get", ""));
         assertEquals(404, api.send(bob.download(blob)).status());
     }

@@ -17,7 +17,7 @@ class JmapSubscriptionTest extends JmapFixture {
     private JmapUser guest(String rights) {
         JmapUser guest = JmapUser.add(api, root).in(ada);
         ada.imap("SETACL INBOX " + guest.name() + " " + rights);
-        var _ = guest.session();
+        guest.session();
         return guest;
     }
 

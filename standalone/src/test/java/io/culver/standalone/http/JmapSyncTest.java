@@ -50,7 +50,7 @@ class JmapSyncTest extends JmapFixture {
         var random = new SplittableRandom(seed);
         JmapUser guest = JmapUser.add(api, root).in(ada);
         ada.imap("CREATE a/b", "SETACL INBOX " + guest.name() + " lrs");
-        var _ = guest.session();
+        guest.session();
         Map<JmapUser, List<JmapCache>> past = new HashMap<>();
         try (ImapClient imap = api.imap(ada.name())) {
             for (int round = 0; round < 20; round++) {
@@ -244,7 +244,7 @@ class JmapSyncTest extends JmapFixture {
         }
         try (ServedApi second = JmapUser.serve(data, "embedded")) {
             user = new JmapUser(second, user.name(), user.account());
-            var _ = user.session();
+            user.session();
             Counter reads = second.server.meters().get("culver_owner_head_reads_total").counter();
             double before = reads.count();
             String calls =

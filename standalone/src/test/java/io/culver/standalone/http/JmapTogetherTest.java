@@ -119,7 +119,7 @@ class JmapTogetherTest extends JmapFixture {
         var random = new SplittableRandom(seed);
         JmapUser bob = JmapUser.add(api, root).in(ada);
         ada.imap("SETACL Archive " + bob.name() + " lr");
-        var _ = bob.session();
+        bob.session();
         try (Stream<String> lines =
                 api.send(bob.request("/jmap/events"), HttpResponse.BodyHandlers.ofLines()).body()) {
             Iterator<String> events =
@@ -177,7 +177,7 @@ class JmapTogetherTest extends JmapFixture {
         ada.imap("SELECT a", "STORE 1:2 +FLAGS \\Seen");
         JsonNode live = ada.email(first, "properties: ['threadId', 'keywords', 'mailboxIds']");
 
-        var _ = api.run(restore);
+        api.run(restore);
         assertTrue(
                 assertThrows(MailException.class, () -> api.run(restore))
                         .toString()
@@ -255,7 +255,7 @@ class JmapTogetherTest extends JmapFixture {
         String lost = ada.append("INBOX", "A: b\n\n");
         String state = ada.state();
         api.call(root, "account delete", "account", ada.name()).ok();
-        var _ = api.run(new UnpackAccount(pack, true, true));
+        api.run(new UnpackAccount(pack, true, true));
         ids.add(reply(ada, 3));
         assertFalse(ids.contains(lost));
         assertEquals(
@@ -276,15 +276,7 @@ class JmapTogetherTest extends JmapFixture {
                 "emailId: '"
                         + ada.append("Drafts", "From: " + ada.name() + "\nTo: b@x\n\n")
                         + "', identityId: ";
-        var _ =
-                api.call(
-                                root,
-                                "account rename",
-                                "account",
-                                ada.name(),
-                                "newName",
-                                "new" + ada.name())
-                        .ok();
+        api.call(root, "account rename", "account", ada.name(), "newName", "new" + ada.name()).ok();
         assertEquals(401, ada.post("{}").status());
         var renamed = new JmapUser(api, "new" + ada.name(), ada.account());
         assertEquals(
@@ -350,7 +342,7 @@ class JmapTogetherTest extends JmapFixture {
         var directory = api.server.node().orElseThrow().core().accounts().store().directory();
         DirectoryEntry entry = directory.find(new LoginName(ada.name())).orElseThrow();
         var _ = directory.replace(entry, entry.with(new LoginName("m" + ada.name()), Set.of()));
-        var _ = ada.session(); // instead of five minutes
+        ada.session(); // instead of five minutes
         assertEquals(401, ada.post("{}").status());
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
@@ -118,6 +119,7 @@ record JmapUser(ServedApi api, String name, String account, String password) {
                 "/jmap/download/" + account + "/" + blob + "/a%20%C3%A4.html?type=text%2Fhtml");
     }
 
+    @CanIgnoreReturnValue
     JsonNode session() {
         return api.send(request("/.well-known/jmap")).ok();
     }
@@ -158,6 +160,7 @@ record JmapUser(ServedApi api, String name, String account, String password) {
         return response.path(1);
     }
 
+    @CanIgnoreReturnValue
     JsonNode call(String method, String arguments) {
         return call(method, arguments, method);
     }
@@ -179,6 +182,7 @@ record JmapUser(ServedApi api, String name, String account, String password) {
     }
 
     /** Returns the new email's id. Each character of the message is an octet. */
+    @CanIgnoreReturnValue
     String append(String mailbox, String message) {
         String before = state();
         try (ImapClient client = api.imap(name)) {

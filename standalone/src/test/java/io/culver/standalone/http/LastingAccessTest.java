@@ -118,7 +118,7 @@ class LastingAccessTest {
     @ParameterizedTest
     @ValueSource(strings = {"1", "password1", "qwertyuiop", "grace@a.org"})
     void usersCannotChooseAGuessablePassword(String password) {
-        var _ = api.call(root, "account add", "account", "grace@a.org", "hash", ServedApi.HASH);
+        api.call(root, "account add", "account", "grace@a.org", "hash", ServedApi.HASH);
         Answer answer =
                 api.call(
                         api.logIn("grace@a.org", ServedApi.PASSWORD),

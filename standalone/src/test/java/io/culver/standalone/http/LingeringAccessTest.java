@@ -51,7 +51,7 @@ class LingeringAccessTest extends JmapFixture {
         assertNotEquals("", addBcc(crm));
         String script =
                 ada.create("SieveScript", "name: 'a', blobId: '%s'".formatted(ada.upload("keep;")));
-        var _ = ada.call("SieveScript/set", "onSuccessActivateScript: '%s'".formatted(script));
+        ada.call("SieveScript/set", "onSuccessActivateScript: '%s'".formatted(script));
         assertEquals(
                 "",
                 crm.update("SieveScript", script, "blobId: '%s'".formatted(crm.upload("stop;"))));
@@ -106,7 +106,7 @@ class LingeringAccessTest extends JmapFixture {
         "οδος@a.example, οδοσ@a.example"
     })
     void twinsOfPostfixBelongToOneAccount(String first, String twin) {
-        var _ = addNamed(first);
+        addNamed(first);
         assertEquals(
                 409,
                 api.call(root, "account add", "account", twin, "hash", ServedApi.HASH).status());
@@ -121,7 +121,7 @@ class LingeringAccessTest extends JmapFixture {
         String before = JmapUser.add(api, root).name();
         String later = JmapUser.add(api, root).name();
         as("group add", "group", "team", "user", ada.name());
-        var _ = ada.append("INBOX", "Subject: private\n\n");
+        ada.append("INBOX", "Subject: private\n\n");
         ada.imap(
                 "SETACL INBOX " + before + " lr",
                 "SETACL INBOX $team lr",
@@ -162,7 +162,7 @@ class LingeringAccessTest extends JmapFixture {
                 api.call(root, "account delete", "account", ada.name(), "now", true)
                         .body()
                         .contains("site erase"));
-        var _ = addNamed(ada.name());
+        addNamed(ada.name());
         String id =
                 as("account delete", "account", ada.name(), "now", true).path("namesakes").asText();
         String system =
@@ -175,7 +175,7 @@ class LingeringAccessTest extends JmapFixture {
 
     @Test
     void aRestoredFolderSpendsNoUndo() {
-        var _ = ada.append("INBOX", "Subject: tax\n\n");
+        ada.append("INBOX", "Subject: tax\n\n");
         String before = Moment.between().toString();
         ada.imap("SELECT INBOX", "STORE 1 +FLAGS (\\Deleted)", "EXPUNGE");
         String loss = as("account missing", "account", ada.name()).at("/losses/0/id").asText();
@@ -294,7 +294,7 @@ class LingeringAccessTest extends JmapFixture {
         String mark = "/given/0/nameHasNewHolder";
         assertFalse(as("mailbox shares", "account", ada.name()).at(mark).asBoolean());
 
-        var _ = addNamed("later@example.org");
+        addNamed("later@example.org");
 
         assertTrue(as("mailbox shares", "account", ada.name()).at(mark).asBoolean());
     }
@@ -325,7 +325,7 @@ class LingeringAccessTest extends JmapFixture {
 
     @Test
     void onlyRestoredFoldersThatShareTheirEmailsAreListed() {
-        var _ = ada.append("INBOX", "Subject: tax\n\n");
+        ada.append("INBOX", "Subject: tax\n\n");
         as("account restore", "account", ada.name(), "at", Instant.now().toString(), "into", "New");
         // Version 0.4 restored as COPY does.
         ada.imap(

@@ -74,7 +74,7 @@ class LossNoticesTest {
 
     private void fill(JmapUser user, String mailbox, int messages) {
         try (ImapClient it = api.imap(user.name())) {
-            var _ = it.command("CREATE " + mailbox);
+            it.command("CREATE " + mailbox);
             for (int i = 0; i < messages; i++) {
                 it.append(mailbox, "Subject: Mail\r\n\r\n".getBytes(StandardCharsets.UTF_8))
                         .orThrow();

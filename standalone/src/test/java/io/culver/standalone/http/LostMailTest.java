@@ -275,7 +275,7 @@ class LostMailTest {
                         "rights",
                         "li")
                 .ok();
-        var _ = ada.append("INBOX", "Subject: Payslip\n\n");
+        ada.append("INBOX", "Subject: Payslip\n\n");
         ada.imap("SELECT INBOX", "MOVE 1 \"Other Users/" + team + "/Archive\"");
         String token = api.administrator("local", false, false, "example.org");
 
@@ -341,14 +341,13 @@ class LostMailTest {
         Instant then = clock.instant();
         Eventually.eventually(() -> clock.instant().isAfter(then.plusMillis(1)));
         ada.imap("SELECT INBOX", "STORE 1 +FLAGS (\\Deleted)", "EXPUNGE");
-        var _ =
-                api.run(
-                        new RestoreMailboxes(
-                                name(ada),
-                                then,
-                                Optional.of(MailboxName.INBOX),
-                                Optional.of(new MailboxName("R")),
-                                false));
+        api.run(
+                new RestoreMailboxes(
+                        name(ada),
+                        then,
+                        Optional.of(MailboxName.INBOX),
+                        Optional.of(new MailboxName("R")),
+                        false));
         ada.imap("DELETE R/INBOX");
 
         assertEquals(3, rows(ada).getFirst().messages());
@@ -365,10 +364,10 @@ class LostMailTest {
     })
     void anUploadWithoutAMessageIdIsAMoveOnlyWithTheMark(String header, int lost) {
         JmapUser ada = JmapUser.add(api, root);
-        var _ = ada.append("INBOX", "Subject: one\n\n");
+        ada.append("INBOX", "Subject: one\n\n");
         ada.imap("SELECT INBOX", "STORE 1 +FLAGS (\\Deleted)", "EXPUNGE");
 
-        var _ = ada.append("Archive", header.replace('~', '\n') + "\n\n");
+        ada.append("Archive", header.replace('~', '\n') + "\n\n");
 
         assertEquals(lost, missing(ada).size());
     }
@@ -380,7 +379,7 @@ class LostMailTest {
         var _ = bringBack(ada, List.of(), false);
         StoredFile pack = api.run(new PackAccount(name(ada))).file().orElseThrow();
         api.call(root, "account delete", "account", ada.name()).ok();
-        var _ = api.run(new UnpackAccount(pack, true, true));
+        api.run(new UnpackAccount(pack, true, true));
 
         assertEquals(List.of(true), rows(ada).stream().map(TimelineRow::undone).toList());
     }

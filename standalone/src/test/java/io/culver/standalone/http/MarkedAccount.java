@@ -115,7 +115,7 @@ final class MarkedAccount {
     private void useImap() {
         try (var client =
                 ImapClient.connect(api.server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             client.command("ID (\"name\" \"" + word("program") + "\")").orThrow();
             client.login(NAME, ServedApi.PASSWORD).orThrow();
             client.command("CREATE " + word("folder")).orThrow();
@@ -232,7 +232,7 @@ final class MarkedAccount {
                         .anyMatch(it ->
                                 !it.isSuccess()
                                         && it.count() == LoginHistoryLimits.ALARMING_GUESSES));
-        var _ = history.record(request, accounts.authenticator()::authenticate);
+        history.record(request, accounts.authenticator()::authenticate);
         Eventually.eventually(() -> call("account alarms").toString().contains(NAME));
     }
 }

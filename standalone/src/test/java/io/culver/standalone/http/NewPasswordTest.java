@@ -206,7 +206,7 @@ class NewPasswordTest {
     @Test
     void theTokenOfALoginCanOnlyMeetTheDemand() {
         String other = JmapUser.add(api, root).name();
-        var _ = api.administrator(ada, false, false);
+        api.administrator(ada, false, false);
         call("account demand password", "state", "on");
         String token = api.logIn(ada, PASSWORD);
 

@@ -32,7 +32,7 @@ class OnePathTest {
     void mailArrivesByLmtpIsFoundByImapAndIsCountedByHttp(@TempDir Path data) throws IOException {
         try (var api = JmapUser.serve(data, SETTINGS)) {
             String token = api.administrator("panel", false, false, "example.org");
-            var _ = api.call(token, "account add", "account", ADA, "hash", ServedApi.HASH).ok();
+            api.call(token, "account add", "account", ADA, "hash", ServedApi.HASH).ok();
 
             try (var mta = new LmtpClient(api.server.lmtp().orElseThrow().address())) {
                 mta.greet();

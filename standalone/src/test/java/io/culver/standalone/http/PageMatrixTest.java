@@ -30,7 +30,7 @@ class PageMatrixTest {
     @Test
     void showsAndChangesNothingOfTheOtherDomain(@TempDir Path data) throws IOException {
         try (var domains = new TwoDomains(data, StoreKeys.MEMORY)) {
-            var _ = domains.api.run(AddHold.of(MATTER, new LoginName(TwoDomains.ALIAS_IN_OWN)));
+            domains.api.run(AddHold.of(MATTER, new LoginName(TwoDomains.ALIAS_IN_OWN)));
             List<String> before = domains.otherState();
             List<Browser> people =
                     new ArrayList<>(List.of(Browser.of(domains.api, TwoDomains.BOB)));

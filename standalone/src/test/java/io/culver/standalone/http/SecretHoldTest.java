@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.Deletion;
 import io.culver.mailbox.MailboxService;
 import io.culver.model.AccountId;
@@ -67,7 +68,7 @@ class SecretHoldTest {
     void addTwins() {
         free = new Twin();
         held = new Twin();
-        var _ = api.run(AddHold.of(held.label, new LoginName(held.name)));
+        api.run(AddHold.of(held.label, new LoginName(held.name)));
     }
 
     @AfterAll
@@ -109,7 +110,7 @@ class SecretHoldTest {
                     user.append(
                             "INBOX",
                             "Subject: plot\nMessage-ID: <2@a>\nIn-Reply-To: <1@a>\n\nplot\n");
-            var _ = ask("search rebuild");
+            ask("search rebuild");
             user.imap("SELECT INBOX", "STORE 1 +FLAGS (\\Deleted)", "EXPUNGE");
             row =
                     api.call(root, "timeline show", "account", name)
@@ -118,6 +119,7 @@ class SecretHoldTest {
                             .asText();
         }
 
+        @CanIgnoreReturnValue
         String ask(String command, Object... more) {
             return call(
                     command, Stream.concat(Stream.of("account", name), Stream.of(more)).toArray());
@@ -255,7 +257,7 @@ class SecretHoldTest {
 
     @Test
     void aDomainsAuditLacksWhatTheHoldHasRefused() {
-        var _ = held.ask("account delete");
+        held.ask("account delete");
         String before = call("domain audit", "domain", held.domain);
 
         var erase = new EraseAccount(new LoginName(held.name), Optional.empty());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.http.api.Route;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
@@ -62,6 +63,7 @@ final class ServedApi implements AutoCloseable {
             }
         }
 
+        @CanIgnoreReturnValue
         JsonNode ok() {
             assertEquals(200, status, body);
             return json();
@@ -97,11 +99,13 @@ final class ServedApi implements AutoCloseable {
         http.shutdownNow();
     }
 
+    @CanIgnoreReturnValue
     <R extends Record> R run(Operation<?, R> operation) {
         return new OperationsClient(administration.channel()).run(operation);
     }
 
     /** Adds an administrator, and returns their token. */
+    @CanIgnoreReturnValue
     String administrator(String name, boolean isSupport, boolean isReadOnly, String... domains) {
         var add =
                 AddAdministrator.of(
@@ -140,7 +144,7 @@ final class ServedApi implements AutoCloseable {
 
     ImapClient imap(String name) {
         var client = ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow());
-        var _ = client.read();
+        client.read();
         client.login(name, PASSWORD).orThrow();
         return client;
     }
@@ -175,6 +179,7 @@ final class ServedApi implements AutoCloseable {
     }
 
     /** Calls the route of a command. The names of the arguments alternate with their values. */
+    @CanIgnoreReturnValue
     Answer call(String token, String command, Object... arguments) {
         Map<String, Object> named = new LinkedHashMap<>();
         for (int i = 0; i < arguments.length; i += 2) {

@@ -127,7 +127,7 @@ class SingleSignOnTest {
         byte[] octets = ("n,,\1" + message).getBytes(StandardCharsets.US_ASCII);
         try (var client =
                 ImapClient.connect(api.server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             client.command("AUTHENTICATE OAUTHBEARER " + Base64.getEncoder().encodeToString(octets))
                     .orThrow();
         }

@@ -74,7 +74,7 @@ class TimelinePagesTest {
 
     private void fill(String account, String mailbox, int count) {
         try (ImapClient it = api.imap(account)) {
-            var _ = it.command("CREATE " + mailbox);
+            it.command("CREATE " + mailbox);
             for (int i = 1; i <= count; i++) {
                 it.append(
                                 mailbox,
@@ -440,12 +440,11 @@ class TimelinePagesTest {
         try (var mta = new LmtpClient(api.server.lmtp().orElseThrow().address())) {
             mta.greet();
             for (String it : List.of("offer", "stored", "ticket", "ticket")) {
-                var _ =
-                        mta.deliver(
-                                ada,
-                                "From: Eve <eve@b.example>\r\nSubject: %s\r\nMessage-ID: <%s@b>\r\n\r\nText\r\n"
-                                        .formatted(it, it)
-                                        .getBytes(StandardCharsets.UTF_8));
+                mta.deliver(
+                        ada,
+                        "From: Eve <eve@b.example>\r\nSubject: %s\r\nMessage-ID: <%s@b>\r\n\r\nText\r\n"
+                                .formatted(it, it)
+                                .getBytes(StandardCharsets.UTF_8));
             }
         }
         assertSays(browser.get("/timeline", "q", "<offer@b>"), "offer A filter discarded it Eve");

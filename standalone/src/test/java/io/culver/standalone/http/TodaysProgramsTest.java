@@ -49,10 +49,7 @@ class TodaysProgramsTest extends JmapFixture {
     }
 
     private void upload(String mailbox, String subject) {
-        var _ =
-                ada.append(
-                        mailbox,
-                        "Message-ID: <%1$s@example.org>\nSubject: %1$s\n\n".formatted(subject));
+        ada.append(mailbox, "Message-ID: <%1$s@example.org>\nSubject: %1$s\n\n".formatted(subject));
     }
 
     private void expunge(String mailbox, String numbers) {
@@ -188,7 +185,7 @@ class TodaysProgramsTest extends JmapFixture {
     @Test
     void newMailWithAFileGetsTheKeyword() {
         upload("INBOX", "text");
-        var _ = ada.append("INBOX", "Content-Type: application/pdf\n\n%PDF");
+        ada.append("INBOX", "Content-Type: application/pdf\n\n%PDF");
         assertTrue(
                 ada.imapResponse("SELECT INBOX", "SEARCH KEYWORD $HasAttachment")
                         .contains("SEARCH 2"));

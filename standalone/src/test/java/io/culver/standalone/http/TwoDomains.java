@@ -65,7 +65,7 @@ final class TwoDomains implements AutoCloseable {
         as("domain add", "domain", OWN);
         as("domain add", "domain", OTHER, "displayName", "zebra Ltd");
         Stream.concat(Stream.of(ADA, BOB, ZED, DELETED), MIGHTY.stream()).forEach(this::add);
-        var _ = api.administrator(MIGHTY.getFirst(), false, false);
+        api.administrator(MIGHTY.getFirst(), false, false);
         as("account acts-for-others", "account", MIGHTY.getLast(), "setting", "on");
         as("account alias", "account", ZED, "alias", ALIAS_IN_OWN);
         as("account alias", "account", ADA, "alias", ALIAS_IN_OTHER);

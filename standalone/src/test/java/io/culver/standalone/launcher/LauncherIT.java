@@ -43,7 +43,7 @@ class LauncherIT {
 
             try (var client =
                     ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow())) {
-                var _ = client.read();
+                client.read();
                 String plain = "\0j\u00F6rg\0" + PASSWORD;
                 String initial =
                         Base64.getEncoder().encodeToString(plain.getBytes(StandardCharsets.UTF_8));

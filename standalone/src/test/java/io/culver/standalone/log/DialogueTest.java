@@ -210,7 +210,7 @@ class DialogueTest {
     @Test
     void reachesOpenConnectionsInsideTlsAndCompression() {
         try (ImapClient client = ImapClient.connect(imap())) {
-            var _ = client.read();
+            client.read();
             client.startTlsTrustingAll();
             client.login("ada", Commands.PASSWORD).orThrow();
             client.compress();
@@ -466,7 +466,7 @@ class DialogueTest {
         try (ImapClient client = Commands.logIn(server, "bob");
                 var mta = new LmtpClient(lmtp())) {
             client.command("SELECT INBOX (CONDSTORE)").orThrow();
-            var _ = client.idle();
+            client.idle();
             lines.await("Front end watches the account", account);
             mta.greet();
             mta.deliver("bob", MAIL.getBytes(UTF_8));

@@ -77,7 +77,7 @@ record CustomerSteps(HoldWorld world) {
         imap(
                 account,
                 it -> {
-                    var _ = it.command("CREATE " + mailbox);
+                    it.command("CREATE " + mailbox);
                     it.append(mailbox, message).orThrow();
                 });
     }

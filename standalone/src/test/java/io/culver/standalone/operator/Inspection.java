@@ -155,7 +155,7 @@ final class Inspection {
                         "UIDL %s of %s".formatted(parts[1], account.id()),
                         find("Subject: (\\w+)", client.lines("TOP " + parts[0] + " 0").toString()));
             }
-            var _ = client.command("QUIT");
+            client.command("QUIT");
         }
     }
 

@@ -349,7 +349,7 @@ class LostSiteTest {
                 root);
         north.must("account delete --now " + BOB);
         clock.advance(Duration.ofDays(7));
-        var _ = nodeOf(north).dispatcher().run(delete, root);
+        nodeOf(north).dispatcher().run(delete, root);
     }
 
     /** A task whose node stops at its first resume point among the restored accounts. */

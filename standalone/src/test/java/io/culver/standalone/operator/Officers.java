@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -46,6 +47,7 @@ final class Officers {
         this.world = world;
     }
 
+    @CanIgnoreReturnValue
     private JsonNode call(String officer, String command, Map<String, ?> arguments) {
         JsonNode answer = world.here.held.call(officer, command, arguments);
         world.story.add("  %s: %s %s -> %s".formatted(officer, command, arguments, answer));
@@ -171,7 +173,7 @@ final class Officers {
     private void search(String matter, String criterion, Object value, Stream<String> expected) {
         Map<String, Object> arguments = Map.of("matter", matter, criterion, value);
         approve("hold search", arguments);
-        var _ = requireWaiting(FIRST, "hold search", Map.of("matter", matter));
+        requireWaiting(FIRST, "hold search", Map.of("matter", matter));
         String index = files(use("hold search", arguments)).getOrDefault("index.csv", "");
         assertEquals(
                 expected.collect(Collectors.toSet()),
@@ -225,17 +227,18 @@ final class Officers {
                         requireWaiting(FIRST, command, arguments));
         Stream.of(world.here.held, world.here.free)
                 .forEach(it -> it.administrator("renew", FIRST, Map.of()));
-        var _ = call(FIRST, "hold approve", request);
+        call(FIRST, "hold approve", request);
         assertFalse(
                 world.here.call(Twins.ROOT, "hold approve", request),
                 "two eyes suffice with an administrator");
-        var _ = requireWaiting(FIRST, command, arguments);
+        requireWaiting(FIRST, command, arguments);
         assertTrue(Twin.isDone(call(SECOND, "hold approve", request)));
-        var _ = requireWaiting(SECOND, command, arguments);
+        requireWaiting(SECOND, command, arguments);
         return request;
     }
 
     /** Returns the number of the request. */
+    @CanIgnoreReturnValue
     private long requireWaiting(String officer, String command, Map<String, Object> arguments) {
         String answer = call(officer, command, arguments).path("refused").asText();
         assertFalse(answer.startsWith("NO_SUCH_ACCOUNT"), LOST + arguments);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.AccountId;
 import io.culver.standalone.http.Intrusion;
 import io.culver.testkit.imap.ImapClient;
@@ -63,6 +64,7 @@ final class SimulatedOperator {
     }
 
     /** Returns the steps that have succeeded at least once. A failure has the story of the seed. */
+    @CanIgnoreReturnValue
     static Set<Step> run(long seed, Path folder) throws IOException {
         try (var desk = new Desk(seed)) {
             try {

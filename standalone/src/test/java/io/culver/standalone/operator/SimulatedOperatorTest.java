@@ -28,7 +28,7 @@ class SimulatedOperatorTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void losesNothingAndGivesNothingTwice(long seed, @TempDir Path folder) throws IOException {
-        var _ = SimulatedOperator.run(seed, folder);
+        SimulatedOperator.run(seed, folder);
     }
 
     @Test

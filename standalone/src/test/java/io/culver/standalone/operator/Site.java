@@ -3,6 +3,7 @@ package io.culver.standalone.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.access.ExtraCredential;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.file.PrivateFiles;
@@ -116,6 +117,7 @@ final class Site implements AutoCloseable {
     }
 
     /** Waits until the standby has, or names, all that was acknowledged so far. */
+    @CanIgnoreReturnValue
     SiteStatus awaitPass() {
         Instant now = clock.instant();
         try {
@@ -135,12 +137,12 @@ final class Site implements AutoCloseable {
 
     /** Waits until this primary knows that its standby lacks nothing. */
     void awaitStandby() {
-        var _ = awaitPass();
+        awaitPass();
         Eventually.eventually(() -> status().leftOut() == 0);
     }
 
     void sweep(AccountId account) {
-        var _ = server.node().orElseThrow().core().mail().owners().retention().sweep(account);
+        server.node().orElseThrow().core().mail().owners().retention().sweep(account);
     }
 
     void restart(String... others) throws IOException {
@@ -231,7 +233,7 @@ final class Site implements AutoCloseable {
 
     ImapClient connect() {
         ImapClient client = ImapClient.connect(imap());
-        var _ = client.read();
+        client.read();
         return client;
     }
 

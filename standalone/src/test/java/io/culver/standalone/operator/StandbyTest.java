@@ -256,7 +256,7 @@ class StandbyTest {
                     expunge(first, it);
                 });
         first.must("account delete --now " + ADA);
-        var _ = second.awaitPass();
+        second.awaitPass();
         clock.advance(Duration.ofDays(365));
         first.sweep(bob);
         first.must("account delete --now " + BOB);
@@ -298,7 +298,7 @@ class StandbyTest {
                         .formatted(ADA, Instant.now(), folder.resolve("export"));
         assertRefused(second, "site erase " + ADA, "at the primary");
         first.must("account delete --now " + ADA);
-        var _ = second.awaitPass();
+        second.awaitPass();
         second.must(export);
         second.must("site erase " + ADA);
         assertRefused(second, export, "No account");

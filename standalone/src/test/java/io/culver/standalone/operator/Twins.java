@@ -147,13 +147,12 @@ final class Twins implements AutoCloseable {
     private void readAll(AccountId account) {
         MailParts mail = held.core().mail();
         List<EmailId> emails = new ArrayList<>();
-        var _ =
-                mail.owners()
-                        .shipped(account)
-                        .replay((_, _, entry) -> {
-                            entry.change().contents().forEach(it -> emails.add(it.email()));
-                            return true;
-                        });
+        mail.owners()
+                .shipped(account)
+                .replay((_, _, entry) -> {
+                    entry.change().contents().forEach(it -> emails.add(it.email()));
+                    return true;
+                });
         for (var meta : mail.store().messages().get(account, emails).found().entrySet()) {
             var _ =
                     mail.store()

@@ -23,18 +23,16 @@ public final class EarlierCalls {
 
     public void setPassword(LoginName login, String password) {
         var request = SetPasswordRequest.newBuilder().setLogin(login.value());
-        var _ = calls().setPassword(request.setPassword(ByteString.copyFromUtf8(password)).build());
+        calls().setPassword(request.setPassword(ByteString.copyFromUtf8(password)).build());
     }
 
     public void setQuota(LoginName login, Map<QuotaResource, QuotaSetting> settings) {
         var request = SetQuotaRequest.newBuilder().setLogin(login.value());
-        var _ = calls().setQuota(request.addAllSettings(QuotaCodec.encode(settings)).build());
+        calls().setQuota(request.addAllSettings(QuotaCodec.encode(settings)).build());
     }
 
     public void deleteAccount(LoginName login) {
-        var _ =
-                calls().deleteAccount(
-                                DeleteAccountRequest.newBuilder().setLogin(login.value()).build());
+        calls().deleteAccount(DeleteAccountRequest.newBuilder().setLogin(login.value()).build());
     }
 
     private AdministrationGrpc.AdministrationBlockingStub calls() {

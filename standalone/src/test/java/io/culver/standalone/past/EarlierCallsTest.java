@@ -72,11 +72,11 @@ class EarlierCallsTest {
         var revoke = RevokeAppPasswordRequest.newBuilder().setLogin(ADA).setName("phone").build();
         try (var phone =
                 ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = phone.read();
+            phone.read();
             phone.login(ADA, logins.addAppPassword(add).getPassword()).orThrow();
             eventually(() -> sessions().size() == 1);
 
-            var _ = logins.revokeAppPassword(revoke);
+            logins.revokeAppPassword(revoke);
             assertEquals("* BYE Credential was revoked; log in again", phone.read().text());
         }
     }
@@ -101,7 +101,7 @@ class EarlierCallsTest {
     void renewUidValidity() {
         String before = validity();
         var renew = RenewUidValidityRequest.newBuilder().setLogin(ADA).build();
-        var _ = AdministrationGrpc.newBlockingStub(operator.channel()).renewUidValidity(renew);
+        AdministrationGrpc.newBlockingStub(operator.channel()).renewUidValidity(renew);
         assertNotEquals(before, validity());
     }
 

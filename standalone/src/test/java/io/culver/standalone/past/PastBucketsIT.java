@@ -104,7 +104,7 @@ class PastBucketsIT {
             new PastMail(site.imap, administration).fillAlice();
             Files.write(recording.shown(), ShownMail.withHeaders(site.imap, PastMail.ALICE));
             site.run(recording.version(), "objects", "move");
-            var _ = earlier.stop();
+            earlier.stop();
         }
         try (var zip = new ZipOutputStream(Files.newOutputStream(recording.objects()))) {
             for (var object : bucket.objects().contents().entrySet()) {
@@ -122,7 +122,7 @@ class PastBucketsIT {
             }
         }
         try (CulverProcess _ = site.start()) {
-            var _ = bucket.takeRequests();
+            bucket.takeRequests();
             assertIterableEquals(
                     Files.readAllLines(recording.shown()),
                     ShownMail.withHeaders(site.imap, PastMail.ALICE));

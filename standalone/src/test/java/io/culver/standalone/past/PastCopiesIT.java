@@ -127,7 +127,7 @@ class PastCopiesIT {
             standby.awaitAllChanges();
             // A standby that is opened later must not call a port that is by then somebody else's.
             standby.run(version, "site", "pause");
-            var _ = following.stop();
+            following.stop();
             FolderArchive.pack(standby.data, recorded(version, STANDBY));
         }
     }

@@ -73,7 +73,7 @@ class PastHoldsIT {
                 client.command("EXPUNGE").orThrow();
             }
             site.run(version, "account", "delete", CulverProcess.ACCOUNT, "--now");
-            var _ = earlier.stop();
+            earlier.stop();
         }
     }
 

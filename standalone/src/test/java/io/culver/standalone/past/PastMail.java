@@ -69,7 +69,7 @@ final class PastMail {
     /** Opens a connection and logs in by SASL, because LOGIN accepts only ASCII. */
     static ImapClient logIn(InetSocketAddress server, String login) {
         ImapClient client = ImapClient.connect(server);
-        var _ = client.read();
+        client.read();
         byte[] plain = ("\0" + login + "\0" + password(login)).getBytes(StandardCharsets.UTF_8);
         client.command("AUTHENTICATE PLAIN " + Base64.getEncoder().encodeToString(plain)).orThrow();
         return client;
@@ -119,7 +119,7 @@ final class PastMail {
                             offers,
                             Optional.of(new MailboxName("Restored")),
                             false);
-            var _ = new OperationsClient(administration.channel()).run(restore);
+            new OperationsClient(administration.channel()).run(restore);
         }
     }
 

@@ -60,7 +60,7 @@ class PastVersionsAndBucketsIT {
                 ImapClient client = CulverProcess.logIn(port)) {
             MAIL.forEach(it -> client.append("INBOX", it).orThrow());
             client.command("LOGOUT").orThrow();
-            var _ = old.stop();
+            old.stop();
         }
         try (var bucket = new FakeS3()) {
             Map<String, Object> keys = new HashMap<>(bucket.settings("objects"));
@@ -106,12 +106,12 @@ class PastVersionsAndBucketsIT {
                         store.equals("embedded") ? "" : cassandra(EarlierVersion.THIRD));
         Path checkout = EarlierVersion.THIRD.checkout();
         try (CulverProcess old = CulverProcess.startIn(checkout, "serve", config)) {
-            var _ = old.stop();
+            old.stop();
         }
         try (CulverProcess server =
                 CulverProcess.start("serve", config, "--site-port=" + CulverProcess.freePort())) {
             assertEquals(0, Culver.run("site", "add", "north", "--data=" + folder.resolve("data")));
-            var _ = server.stop();
+            server.stop();
         }
         String refusal =
                 String.valueOf(
@@ -153,7 +153,7 @@ class PastVersionsAndBucketsIT {
                                 .map(ResponseLine::literal)
                                 .toArray());
             }
-            var _ = server.stop();
+            server.stop();
         }
     }
 }

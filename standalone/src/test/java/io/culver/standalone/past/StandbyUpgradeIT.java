@@ -36,13 +36,13 @@ class StandbyUpgradeIT {
             standby.follow(primary, last);
             standby.awaitAllChanges();
 
-            var _ = earlierStandby.stop();
+            earlierStandby.stop();
             try (CulverProcess _ = standby.start()) {
                 mail.restore();
                 standby.awaitAllChanges();
                 List<String> shown = ShownMail.messagesOf(primary.imap, PastMail.ALICE);
 
-                var _ = earlierPrimary.stop();
+                earlierPrimary.stop();
                 try (CulverProcess _ = primary.start()) {
                     standby.awaitAllChanges();
                     primary.run("site", "demote");
@@ -63,12 +63,12 @@ class StandbyUpgradeIT {
                 CulverProcess oldStandby = standby.start(old)) {
             standby.follow(primary, old);
             standby.awaitAllChanges();
-            var _ = oldStandby.stop();
+            oldStandby.stop();
             primary.run(old, "account", "add", "ada", "--none");
 
             try (CulverProcess upgraded = standby.start()) {
                 upgraded.awaitOutput("runs a version before 0.5");
-                var _ = oldPrimary.stop();
+                oldPrimary.stop();
                 try (CulverProcess _ = primary.start()) {
                     standby.awaitAllChanges();
                     assertTrue(standby.run("account", "list").contains("ada"));

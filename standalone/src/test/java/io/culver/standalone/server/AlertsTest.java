@@ -83,7 +83,7 @@ class AlertsTest {
                 closers.add(
                         ImapClient.connect(
                                 server.frontend().orElseThrow().address().orElseThrow()));
-        var _ = client.read();
+        client.read();
         return client;
     }
 
@@ -94,10 +94,9 @@ class AlertsTest {
         ImapClient session = connect(imap);
         Map<String, Double> before;
         try (CulverServer mailbox = start("mailbox")) {
-            var _ =
-                    mailbox.administration()
-                            .orElseThrow()
-                            .addAccount(new LoginName("ada"), Secret.of("secret"));
+            mailbox.administration()
+                    .orElseThrow()
+                    .addAccount(new LoginName("ada"), Secret.of("secret"));
             imap.awaitMailboxNode();
             lmtp.awaitMailboxNode();
             session.login("ada", "secret").orThrow();

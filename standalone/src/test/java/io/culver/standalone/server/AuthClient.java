@@ -3,6 +3,7 @@ package io.culver.standalone.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -69,6 +70,7 @@ public final class AuthClient implements AutoCloseable {
     }
 
     /** Sends a text, and returns the next line. */
+    @CanIgnoreReturnValue
     public String ask(String text) throws IOException {
         send(text);
         return reply();

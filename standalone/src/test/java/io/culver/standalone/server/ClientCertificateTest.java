@@ -146,7 +146,7 @@ class ClientCertificateTest {
 
     private ImapClient connect(KeyManager... own) {
         var client = ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow());
-        var _ = client.read();
+        client.read();
         client.command("STARTTLS").orThrow();
         client.handshakeTrustingAll(own);
         return client;

@@ -56,7 +56,7 @@ class ClusterDialogueTest {
                 var client =
                         ImapClient.connect(imap.frontend().orElseThrow().address().orElseThrow());
                 var mta = new LmtpClient(lmtp.lmtp().orElseThrow().address())) {
-            var _ = client.read();
+            client.read();
             mta.greet();
             eventually(() -> {
                 client.command("NOOP").orThrow();

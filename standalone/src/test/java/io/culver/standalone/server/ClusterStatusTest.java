@@ -58,11 +58,10 @@ class ClusterStatusTest {
                     var user =
                             ImapClient.connect(
                                     imap.frontend().orElseThrow().address().orElseThrow())) {
-                var _ =
-                        node.administration()
-                                .orElseThrow()
-                                .addAccount(new LoginName("ada"), Secret.of("secret"));
-                var _ = user.read();
+                node.administration()
+                        .orElseThrow()
+                        .addAccount(new LoginName("ada"), Secret.of("secret"));
+                user.read();
                 user.login("ada", "secret").orThrow();
                 Eventually.eventually(
                         () -> Set.copyOf(state.get().mailboxNodes()).equals(Set.of(own, up)));

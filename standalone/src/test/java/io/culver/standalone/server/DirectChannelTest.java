@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
 import io.culver.proto.mailbox.v1.FetchRequest;
@@ -146,6 +147,7 @@ class DirectChannelTest {
         return threads.submit(caller).get();
     }
 
+    @CanIgnoreReturnValue
     private StoreResponse store() throws StatusException {
         return stub.store(StoreRequest.getDefaultInstance());
     }
@@ -159,10 +161,10 @@ class DirectChannelTest {
         assertEquals(
                 isDirect,
                 virtual(() -> {
-                    var _ = store();
+                    store();
                     return handled.contains(Thread.currentThread());
                 }));
-        var _ = store();
+        store();
         assertNotEquals(Thread.currentThread(), handled.getLast());
     }
 

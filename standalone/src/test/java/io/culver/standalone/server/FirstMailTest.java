@@ -63,7 +63,7 @@ class FirstMailTest {
 
             try (var imap =
                     ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow())) {
-                var _ = imap.read();
+                imap.read();
                 imap.login("ada@example.org", "secret").orThrow();
                 imap.command("SELECT INBOX").orThrow();
                 imap.command("FETCH 1 FLAGS").orThrow();
@@ -79,18 +79,17 @@ class FirstMailTest {
                 var imap =
                         ImapClient.connect(
                                 server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ =
-                    server.administration()
-                            .orElseThrow()
-                            .run(
-                                    new AddDomain(
-                                            new DomainName("example.org"),
-                                            Optional.empty(),
-                                            Optional.empty(),
-                                            Optional.empty(),
-                                            Optional.empty(),
-                                            Optional.of(new QuotaAmount("1")),
-                                            Optional.empty()));
+            server.administration()
+                    .orElseThrow()
+                    .run(
+                            new AddDomain(
+                                    new DomainName("example.org"),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.of(new QuotaAmount("1")),
+                                    Optional.empty()));
             lmtp.greet();
             lmtp.play(
                     """
@@ -101,7 +100,7 @@ class FirstMailTest {
                     C: RCPT TO:<ada@example.org>
                     S: 451
                     """);
-            var _ = imap.read();
+            imap.read();
             assertTrue(
                     imap.login("ada", "secret").status().startsWith("NO [AUTHENTICATIONFAILED]"));
             imap.login("grace", "secret").orThrow();

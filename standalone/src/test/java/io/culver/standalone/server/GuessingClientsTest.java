@@ -69,7 +69,7 @@ class GuessingClientsTest {
                                         "culver.imap.insecure-plaintext-login",
                                         true)));
         try (AdministrationClient administration = AdministrationClient.open(data)) {
-            var _ = administration.addAccount(new LoginName(USER), Secret.of(PASSWORD));
+            administration.addAccount(new LoginName(USER), Secret.of(PASSWORD));
         }
         text.listen();
         json.listen();
@@ -85,7 +85,7 @@ class GuessingClientsTest {
     private ImapClient connect() {
         ImapClient client =
                 ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow());
-        var _ = client.read();
+        client.read();
         return client;
     }
 
@@ -111,8 +111,8 @@ class GuessingClientsTest {
     @Test
     void areFound() {
         try (ImapClient client = connect()) {
-            var _ = client.login(USER, "wrong");
-            var _ = client.login("no-" + USER, PASSWORD);
+            client.login(USER, "wrong");
+            client.login("no-" + USER, PASSWORD);
             client.login(USER, PASSWORD).orThrow();
             client.command("LOGOUT").orThrow();
         }

@@ -65,7 +65,7 @@ class HeartbeatTest {
     private static void acceptAndHang(ServerSocket node) {
         try (Socket caller = node.accept()) {
             caller.getOutputStream().write(SETTINGS);
-            var _ = caller.getInputStream().transferTo(OutputStream.nullOutputStream());
+            caller.getInputStream().transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

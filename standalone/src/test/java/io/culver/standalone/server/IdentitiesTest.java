@@ -110,7 +110,7 @@ class IdentitiesTest {
 
     private static ImapClient connect(CulverServer server) {
         var client = ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow());
-        var _ = client.read();
+        client.read();
         return client;
     }
 

@@ -121,7 +121,7 @@ class LmtpConnectionsTest {
         try (ImapClient client =
                 ImapClient.connectTlsTrustingAll(
                         server.frontend().orElseThrow().tlsAddress().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             client.login(ACCOUNT, PASSWORD).orThrow();
             client.command("EXAMINE INBOX").orThrow();
             return client.command("FETCH * BODY.PEEK[HEADER.FIELDS (RECEIVED)]")

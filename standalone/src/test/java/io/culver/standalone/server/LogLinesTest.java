@@ -81,10 +81,10 @@ class LogLinesTest {
                         ImapClient.connect(
                                 frontend.frontend().orElseThrow().address().orElseThrow())) {
             account = administration.addAccount(new LoginName("anne"), Secret.of("pass-word"));
-            var _ = client.read();
-            var _ = client.login("anne", "pass-word");
-            var _ = client.append("INBOX", MAIL);
-            var _ = client.command("SELECT INBOX");
+            client.read();
+            client.login("anne", "pass-word");
+            client.append("INBOX", MAIL);
+            client.command("SELECT INBOX");
             answer = client.command("SEARCH BODY sea-weed").tagged().text();
         }
         Matcher reference = REFERENCE.matcher(answer);

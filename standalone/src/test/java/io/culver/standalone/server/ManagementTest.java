@@ -204,8 +204,8 @@ class ManagementTest {
                 ImapClient client =
                         ImapClient.connect(
                                 server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
-            var _ = client.login("nobody", "wrong");
+            client.read();
+            client.login("nobody", "wrong");
             String metrics = get("/prometheus").body();
             assertEquals(
                     List.of(), named.stream().filter(name -> !metrics.contains(name)).toList());

@@ -172,14 +172,13 @@ class MembershipTest {
                         .findFirst()
                         .orElseThrow();
 
-        var _ =
-                Calls.within(LONG, MailboxesGrpc.newBlockingStub(caller.of(account)))
-                        .create(
-                                CreateRequest.newBuilder()
-                                        .setAccountId(IdCodec.encode(account))
-                                        .setOpId(IdCodec.encode(new OpId(UUID.randomUUID())))
-                                        .setName("new")
-                                        .build());
+        Calls.within(LONG, MailboxesGrpc.newBlockingStub(caller.of(account)))
+                .create(
+                        CreateRequest.newBuilder()
+                                .setAccountId(IdCodec.encode(account))
+                                .setOpId(IdCodec.encode(new OpId(UUID.randomUUID())))
+                                .setName("new")
+                                .build());
 
         String announce = ChangesGrpc.getAnnounceMethod().getFullMethodName();
         await(() -> joining.meters.find("rpc_seconds").tag("method", announce).timer() != null);
@@ -297,7 +296,7 @@ class MembershipTest {
         for (AccountId account : ACCOUNTS) {
             var request = ListRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
             var stub = Calls.within(LONG, MailboxesGrpc.newBlockingStub(caller.of(account)));
-            var _ = calls.read(() -> stub.list(request));
+            calls.read(() -> stub.list(request));
         }
     }
 

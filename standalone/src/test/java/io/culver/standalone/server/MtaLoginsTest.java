@@ -227,8 +227,8 @@ class MtaLoginsTest {
         var log = new LoggedLines("TEXT");
         log.listen();
         try {
-            var _ = mta.ask(plain(1, "203.0.113.1", user.value(), "wrong"));
-            var _ = mta.ask(plain(2, "203.0.113.1", user.value(), PASSWORD));
+            mta.ask(plain(1, "203.0.113.1", user.value(), "wrong"));
+            mta.ask(plain(2, "203.0.113.1", user.value(), PASSWORD));
             log.await(
                     "audit Login failed source.ip=\"203.0.113.1\"",
                     "network.protocol=\"smtp\"",
@@ -367,8 +367,8 @@ class MtaLoginsTest {
     @Test
     void boundsTheLoginsOfAConnection() throws IOException {
         String user = add("barbara@example.org").value();
-        var _ = mta.ask(plain(1, "203.0.113.5", user, "first"));
-        var _ = mta.ask(plain(2, "203.0.113.5", user, "second"));
+        mta.ask(plain(1, "203.0.113.5", user, "first"));
+        mta.ask(plain(2, "203.0.113.5", user, "second"));
         mta.send(plain(3, "203.0.113.5", user, "third").repeat(QuestionLimits.LOGINS));
 
         assertEquals(

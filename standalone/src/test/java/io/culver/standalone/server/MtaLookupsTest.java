@@ -66,13 +66,12 @@ class MtaLookupsTest {
                     0, Culver.run("account", "add", user, "--password=secret", "--data=" + data));
         }
         // An operator cannot give this name; LDAP can.
-        var _ =
-                server.node()
-                        .orElseThrow()
-                        .core()
-                        .accounts()
-                        .accounts()
-                        .findOrAdd(new LoginName("ada,eve@example.org"));
+        server.node()
+                .orElseThrow()
+                .core()
+                .accounts()
+                .accounts()
+                .findOrAdd(new LoginName("ada,eve@example.org"));
         assertEquals(
                 0,
                 Culver.run(

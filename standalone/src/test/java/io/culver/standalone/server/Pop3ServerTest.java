@@ -224,7 +224,7 @@ class Pop3ServerTest {
         while (lines.isEmpty()) { // until the front end has the rule
             try (var logged = LoggedDialogues.listen();
                     Pop3Client client = logIn(Commands.PASSWORD)) {
-                var _ = client.lines("RETR 4");
+                client.lines("RETR 4");
                 client.play(
                         "C: PASS horse\nS: -ERR\nC: horse\nS: -ERR\nC: LIST 4\nS: +OK\nC: QUIT\nS: +OK\nS: (closed)");
                 lines =

@@ -250,10 +250,9 @@ class ServiceTlsTest {
         ManagedChannel channel =
                 GrpcServers.networkChannel("127.0.0.1:" + node.getPort(), caller).build();
         try {
-            var _ =
-                    DirectoryGrpc.newBlockingStub(channel)
-                            .withDeadlineAfter(DEADLINE.toSeconds(), TimeUnit.SECONDS)
-                            .authenticate(AuthenticateRequest.getDefaultInstance());
+            DirectoryGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(DEADLINE.toSeconds(), TimeUnit.SECONDS)
+                    .authenticate(AuthenticateRequest.getDefaultInstance());
             return Status.Code.OK;
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode();

@@ -53,14 +53,13 @@ class SlowStartIT {
             try (CulverServer server = CulverServer.start(Settings.of(keys))) {
                 assertEquals(List.of(), List.copyOf(toLose));
                 var ada = new LoginName("ada");
-                var _ =
-                        server.administration()
-                                .orElseThrow()
-                                .run(AddAccounts.of(ada, Secret.of("correct horse")));
+                server.administration()
+                        .orElseThrow()
+                        .run(AddAccounts.of(ada, Secret.of("correct horse")));
                 try (var client =
                         ImapClient.connect(
                                 server.frontend().orElseThrow().address().orElseThrow())) {
-                    var _ = client.read();
+                    client.read();
                     client.login("ada", "correct horse").orThrow();
                     client.command("SELECT INBOX").orThrow();
                 }

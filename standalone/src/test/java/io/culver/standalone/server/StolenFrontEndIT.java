@@ -285,7 +285,7 @@ class StolenFrontEndIT {
                     ImapClient.connect(
                             new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             sessions.add(client);
-            var _ = client.read();
+            client.read();
             client.login(login, PASSWORD).orThrow();
         }
         long begin;

@@ -3,6 +3,7 @@ package io.culver.standalone.server;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -33,7 +34,7 @@ class StoppedServerTest {
     @Test
     void leavesTheHeap() throws IOException {
         WeakReference<AccountOwners> stopped = startAndStop();
-        var _ = startAndStop(); // Micronaut's static fields keep the latest context
+        startAndStop(); // Micronaut's static fields keep the latest context
 
         Eventually.eventually(() -> {
             System.gc();
@@ -44,7 +45,7 @@ class StoppedServerTest {
     @Test
     void leavesTheCountOfLogLinesToAnotherServer() throws IOException {
         try (CulverServer running = start("running")) {
-            var _ = startAndStop();
+            startAndStop();
             double before = warnings(running);
             running.logStart(); // warns that there are no credential-keys
             assertTrue(warnings(running) > before);
@@ -55,6 +56,7 @@ class StoppedServerTest {
         return server.meters().get("logback.events").tag("level", "warn").functionCounter().count();
     }
 
+    @CanIgnoreReturnValue
     private WeakReference<AccountOwners> startAndStop() throws IOException {
         try (CulverServer server = start("stopped")) {
             importMail(server.administration().orElseThrow());
@@ -77,7 +79,7 @@ class StoppedServerTest {
                         new Random(1),
                         _ -> {},
                         (_, reason) -> fail(reason));
-        var _ = mail.read(MailSource.of(file, Clock.systemUTC()));
+        mail.read(MailSource.of(file, Clock.systemUTC()));
     }
 
     private CulverServer start(String name) throws IOException {

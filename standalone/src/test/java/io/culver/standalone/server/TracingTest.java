@@ -61,9 +61,9 @@ class TracingTest {
                         ImapClient.connect(
                                 culver.frontend().orElseThrow().address().orElseThrow())) {
             administration.addAccount(new LoginName("anne"), Secret.of("secret"));
-            var _ = client.read();
-            var _ = client.login("anne", "secret");
-            var _ = client.command("CREATE Wanderings");
+            client.read();
+            client.login("anne", "secret");
+            client.command("CREATE Wanderings");
         }
         Span command = collector.named("IMAP CREATE");
         List<Span> trace = collector.trace(command);

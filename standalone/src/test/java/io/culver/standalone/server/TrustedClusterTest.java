@@ -93,7 +93,7 @@ class TrustedClusterTest {
         }
         try (ImapClient client =
                 ImapClient.connect(frontend.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             client.login("anne", "pass-word").orThrow();
             client.append("INBOX", MAIL.getBytes(StandardCharsets.US_ASCII)).orThrow();
             client.command("SELECT INBOX").orThrow();

@@ -17,13 +17,12 @@ class VirtualThreadsIndicatorTest {
         var busy = new CountDownLatch(carriers);
         var isOver = new AtomicBoolean();
         for (int i = 0; i < carriers; i++) {
-            var _ =
-                    Thread.startVirtualThread(() -> {
-                        busy.countDown();
-                        while (!isOver.get()) { // keeps its carrier, like a native call
-                            Thread.onSpinWait();
-                        }
-                    });
+            Thread.startVirtualThread(() -> {
+                busy.countDown();
+                while (!isOver.get()) { // keeps its carrier, like a native call
+                    Thread.onSpinWait();
+                }
+            });
         }
         try {
             busy.await();

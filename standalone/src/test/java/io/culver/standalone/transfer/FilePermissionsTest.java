@@ -128,7 +128,7 @@ class FilePermissionsTest {
         List<String> all = new ArrayList<>(List.of(command.split(" ")));
         all.add("--data=" + data);
         all.addAll(List.of(arguments));
-        var _ = Commands.run(0, all.toArray(String[]::new));
+        Commands.run(0, all.toArray(String[]::new));
     }
 
     private List<String> messages() {

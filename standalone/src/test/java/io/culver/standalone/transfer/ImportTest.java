@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -61,7 +62,7 @@ class ImportTest {
         Path service = data.resolve("service");
         try (CulverServer server = Commands.serve(service);
                 AdministrationClient client = AdministrationClient.open(service)) {
-            var _ = Commands.addAccount(client, "ada");
+            Commands.addAccount(client, "ada");
             assertEquals(report(300, 0), run(service, mbox("begun", 300)));
             Path whole = mbox("whole", MESSAGES);
             assertEquals(report(MESSAGES - 300, 300), run(service, whole));
@@ -75,7 +76,7 @@ class ImportTest {
         Path service = data.resolve("service");
         try (CulverServer _ = Commands.serve(service);
                 AdministrationClient client = AdministrationClient.open(service)) {
-            var _ = Commands.addAccount(client, "ada");
+            Commands.addAccount(client, "ada");
             assertEquals(report(MESSAGES, 0), run(service, mbox("whole", MESSAGES)));
             var described = new AtomicInteger();
 
@@ -101,7 +102,7 @@ class ImportTest {
         Path service = data.resolve("service");
         try (CulverServer server = Commands.serve(service);
                 AdministrationClient client = AdministrationClient.open(service)) {
-            var _ = Commands.addAccount(client, "ada");
+            Commands.addAccount(client, "ada");
             Path whole = mbox("whole", MESSAGES);
             var left = new AtomicInteger(requests);
             Consumer<Object> cut =
@@ -112,7 +113,7 @@ class ImportTest {
                     };
             assertThrows(MailException.class, () -> importWatched(client, whole, cut));
 
-            String _ = run(service, whole);
+            run(service, whole);
 
             assertEquals(IntStream.range(0, MESSAGES).boxed().toList(), numbers(server));
         }
@@ -160,7 +161,7 @@ class ImportTest {
                         new SecureRandom(),
                         _ -> {},
                         (_, _) -> {});
-        var _ = mail.read(MailSource.of(file, Clock.systemUTC()));
+        mail.read(MailSource.of(file, Clock.systemUTC()));
         return mail.report();
     }
 
@@ -180,7 +181,7 @@ class ImportTest {
         }
         try (CulverServer _ = Commands.serve(service);
                 AdministrationClient client = AdministrationClient.open(service)) {
-            var _ = Commands.addAccount(client, "ada");
+            Commands.addAccount(client, "ada");
             List<String> lines =
                     Commands.run(
                             1, "import", "--data=" + service, "--account=ada", file.toString());
@@ -206,7 +207,7 @@ class ImportTest {
         }
         try (CulverServer _ = Commands.serve(service);
                 AdministrationClient client = AdministrationClient.open(service)) {
-            var _ = Commands.addAccount(client, "ada");
+            Commands.addAccount(client, "ada");
             Process command =
                     new ProcessBuilder(
                                     Path.of(System.getProperty("java.home"), "bin", "java")
@@ -231,6 +232,7 @@ class ImportTest {
         }
     }
 
+    @CanIgnoreReturnValue
     private static String run(Path service, Path file) {
         return Commands.run(0, "import", "--data=" + service, "--account=ada", file.toString())
                 .getLast()

@@ -3,6 +3,7 @@ package io.culver.standalone.transfer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.standalone.Commands;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
@@ -104,7 +105,7 @@ abstract class KeepUidsFixture {
     static void fill(ImapClient client, String first, String second) {
         for (String name : List.of("INBOX", first, second)) {
             String quoted = ImapClient.quoted(name);
-            var _ = client.command("CREATE " + quoted);
+            client.command("CREATE " + quoted);
             client.command("SUBSCRIBE " + quoted).orThrow();
             for (int i = 1; i <= MESSAGES / 3 + 2; i++) {
                 append(
@@ -141,6 +142,7 @@ abstract class KeepUidsFixture {
                         .toArray(String[]::new));
     }
 
+    @CanIgnoreReturnValue
     String follow(int exit, String... options) {
         return followFrom(proxy.port(), exit, options);
     }
@@ -168,7 +170,7 @@ abstract class KeepUidsFixture {
 
     void assertFollows() {
         try (ImapClient client = ImapClient.connect(address())) {
-            var _ = client.read();
+            client.read();
             assertHas("NO [UNAVAILABLE]", client.login(HERE, Commands.PASSWORD).toString());
         }
     }
@@ -191,7 +193,7 @@ abstract class KeepUidsFixture {
     /** All that programs compare, without what servers may write differently. */
     static List<String> view(ImapClient client) {
         List<String> view = new ArrayList<>();
-        var _ = client.command("UNSELECT");
+        client.command("UNSELECT");
         for (String line : lines(client, "LIST \"\" * RETURN (SUBSCRIBED SPECIAL-USE)")) {
             if (line.startsWith("* LIST ")) {
                 String name = ImapClient.quoted(find("\\) \".\" \"?(.*?)\"?\\s*$", line));

@@ -70,7 +70,7 @@ class KeepUidsTest extends KeepUidsFixture {
         assertFollows();
         assertHas("451", deliver());
         try (Pop3Client client = Pop3Client.connect(server.pop3().orElseThrow().address())) {
-            var _ = client.command("USER " + HERE);
+            client.command("USER " + HERE);
             assertHas("-ERR [SYS/TEMP]", client.command("PASS " + Commands.PASSWORD));
         }
         assertHas("follows another server", culver(1, "account", "resync", HERE));

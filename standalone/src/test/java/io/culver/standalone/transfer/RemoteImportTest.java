@@ -145,7 +145,7 @@ class RemoteImportTest {
 
     private static ImapClient logIn(String name) {
         ImapClient client = ImapClient.connect(address);
-        var _ = client.read();
+        client.read();
         client.login(name, PASSWORD).orThrow();
         return client;
     }

@@ -92,7 +92,7 @@ class RootCommandsTest {
         words.addAll(List.of("--from=imap://127.0.0.1:" + port, "--insecure-plaintext"));
         words.add("--password=" + Commands.PASSWORD);
         words.addAll(List.of(options.split(" ")));
-        var _ = Commands.output(0, words.toArray(String[]::new));
+        Commands.output(0, words.toArray(String[]::new));
     }
 
     @Test
@@ -111,10 +111,10 @@ class RootCommandsTest {
     @Test
     void renewedCertificatesStayWithTheirService() throws IOException {
         Path mailbox = folder.resolve("mailbox");
-        var _ = Commands.run(0, "certificates", folder.toString());
+        Commands.run(0, "certificates", folder.toString());
         giveToService(tree(mailbox));
 
-        var _ = Commands.run(0, "certificates", folder.toString());
+        Commands.run(0, "certificates", folder.toString());
 
         assertNoneIsOfRoot(mailbox);
         assertTrue(FileOwner.of(folder.resolve("authority-key.pem")).isRoot());

@@ -30,12 +30,12 @@ class SealedSourceTest extends KeepUidsFixture {
 
     @Test
     void keepsTheOldServersPasswordEncryptedAndStillOpens() throws IOException {
-        var _ = follow(0);
+        follow(0);
         SourceFiles files = SourceFiles.in(data);
         FollowSource.Recorded kept =
                 files.find(files.accounts().keySet().iterator().next()).orElseThrow();
         assertFalse(kept.source().record(kept.account()).contains(Commands.PASSWORD));
-        var _ = follow(0);
+        follow(0);
         var _ = open(0);
     }
 }

@@ -290,7 +290,7 @@ class UndoCommandsTest {
                 run("account undo eve --session=x --since=00:00"));
 
         var hold = HoldAccountRequest.newBuilder().setLogin("eve").build();
-        var _ = AccountMovesGrpc.newBlockingStub(administration.channel()).holdAccount(hold);
+        AccountMovesGrpc.newBlockingStub(administration.channel()).holdAccount(hold);
         Commands.refuses("is being moved", words("account bring-back eve"));
         Commands.refuses("is being moved", words("message undelete eve --into=INBOX --preview"));
         assertEquals(before, run("account history eve"));

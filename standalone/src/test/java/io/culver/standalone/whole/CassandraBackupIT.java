@@ -418,9 +418,8 @@ class CassandraBackupIT {
         void fill(List<String> logins) {
             try (var administration = AdministrationClient.open(data)) {
                 for (String login : logins) {
-                    var _ =
-                            administration.addAccount(
-                                    new LoginName(login), Secret.of(CulverProcess.PASSWORD));
+                    administration.addAccount(
+                            new LoginName(login), Secret.of(CulverProcess.PASSWORD));
                 }
             }
             for (String login : logins) {
@@ -460,7 +459,7 @@ class CassandraBackupIT {
 
         private ImapClient logIn(String login) {
             ImapClient client = ImapClient.connect(CulverProcess.loopback(port));
-            var _ = client.read();
+            client.read();
             client.login(login, CulverProcess.PASSWORD).orThrow();
             client.command("ENABLE IMAP4rev2").orThrow(); // without \Recent
             return client;

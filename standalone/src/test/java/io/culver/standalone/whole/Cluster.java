@@ -1,5 +1,6 @@
 package io.culver.standalone.whole;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.server.CertificateAuthority;
 import io.culver.testkit.cassandra.CassandraNode;
@@ -81,28 +82,33 @@ final class Cluster implements AutoCloseable {
         return folder.resolve(role + "-" + mailboxPort + "-" + imapPort);
     }
 
+    @CanIgnoreReturnValue
     CulverProcess startMailbox(int port) throws IOException, InterruptedException {
         return start("mailbox", port, 0, 0);
     }
 
     /** Starts a mailbox node with health checks at the management port. */
+    @CanIgnoreReturnValue
     CulverProcess startMailbox(int port, int managementPort)
             throws IOException, InterruptedException {
         return start("mailbox", port, 0, managementPort);
     }
 
     /** Starts a search node that uses the mailbox node at this port, or those of {@link #route}. */
+    @CanIgnoreReturnValue
     CulverProcess startSearch(int mailboxPort) throws IOException, InterruptedException {
         return start("search", mailboxPort, 0, 0);
     }
 
     /** Starts a front end that uses the mailbox node at this port, or those of {@link #route}. */
+    @CanIgnoreReturnValue
     CulverProcess startFrontend(int mailboxPort, int imapPort)
             throws IOException, InterruptedException {
         return start("frontend-imap", mailboxPort, imapPort, 0);
     }
 
     /** Starts a front end that uses all mailbox nodes, with metrics at the management port. */
+    @CanIgnoreReturnValue
     CulverProcess startRoutedFrontend(int imapPort, int managementPort)
             throws IOException, InterruptedException {
         return start("frontend-imap", mailboxNodes.getFirst(), imapPort, managementPort);

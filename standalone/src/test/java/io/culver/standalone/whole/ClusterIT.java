@@ -71,17 +71,17 @@ class ClusterIT {
         cluster = new Cluster(folder, node, "cluster");
         cluster.certify();
         mailboxPort = CulverProcess.freePort();
-        var _ = cluster.startMailbox(mailboxPort);
-        var _ = cluster.startSearch(mailboxPort);
+        cluster.startMailbox(mailboxPort);
+        cluster.startSearch(mailboxPort);
         firstPort = CulverProcess.freePort();
         secondPort = CulverProcess.freePort();
-        var _ = cluster.startFrontend(mailboxPort, firstPort);
-        var _ = cluster.startFrontend(mailboxPort, secondPort);
+        cluster.startFrontend(mailboxPort, firstPort);
+        cluster.startFrontend(mailboxPort, secondPort);
         otherMailboxPort = CulverProcess.freePort();
         otherManagementPort = CulverProcess.freePort();
         thirdPort = CulverProcess.freePort();
-        var _ = cluster.startMailbox(otherMailboxPort, otherManagementPort);
-        var _ = cluster.startFrontend(otherMailboxPort, thirdPort);
+        cluster.startMailbox(otherMailboxPort, otherManagementPort);
+        cluster.startFrontend(otherMailboxPort, thirdPort);
     }
 
     @AfterAll
@@ -188,7 +188,7 @@ class ClusterIT {
         }
         for (String login : List.of("bad-entry", "bad-checkpoint")) {
             try (ImapClient client = ImapClient.connect(CulverProcess.loopback(thirdPort))) {
-                var _ = client.read();
+                client.read();
                 Response response = client.login(login, CulverProcess.PASSWORD);
                 // A login needs only the outline, unless that is too far behind the log.
                 if (response.status().startsWith("OK")) {
@@ -219,9 +219,7 @@ class ClusterIT {
     private static void fill(String login) {
         Path data = Cluster.data(folder, "mailbox", mailboxPort, 0);
         try (var administration = AdministrationClient.open(data)) {
-            var _ =
-                    administration.addAccount(
-                            new LoginName(login), Secret.of(CulverProcess.PASSWORD));
+            administration.addAccount(new LoginName(login), Secret.of(CulverProcess.PASSWORD));
         }
         append(login, "first");
         append(login, "second");
@@ -229,7 +227,7 @@ class ClusterIT {
 
     private static ImapClient logIn(int port, String login) {
         ImapClient client = ImapClient.connect(CulverProcess.loopback(port));
-        var _ = client.read();
+        client.read();
         client.login(login, CulverProcess.PASSWORD).orThrow();
         return client;
     }

@@ -2,6 +2,7 @@ package io.culver.standalone.whole;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.testkit.BriefJvm;
 import io.culver.testkit.ClassArchive;
 import io.culver.testkit.ThreadDump;
@@ -187,6 +188,7 @@ public final class CulverProcess implements AutoCloseable {
     }
 
     /** Ends the process by SIGTERM, and returns its exit code. */
+    @CanIgnoreReturnValue
     public int stop() throws InterruptedException {
         var _ = process.toHandle().destroy(); // Process.destroy would close the output
         return exit();
@@ -223,7 +225,7 @@ public final class CulverProcess implements AutoCloseable {
     /** Connects, and logs in to the account. */
     public static ImapClient logIn(int port) {
         ImapClient client = ImapClient.connect(loopback(port));
-        var _ = client.read();
+        client.read();
         client.login(ACCOUNT, PASSWORD).orThrow();
         return client;
     }

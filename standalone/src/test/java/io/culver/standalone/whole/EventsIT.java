@@ -110,7 +110,7 @@ class EventsIT {
                     List.of(
                             cluster.startMailbox(ports.getFirst()),
                             cluster.startMailbox(ports.getLast()));
-            var _ = cluster.startFrontend(ports.getFirst(), port);
+            cluster.startFrontend(ports.getFirst(), port);
             List<Path> data =
                     ports.stream().map(it -> Cluster.data(folder, "mailbox", it, 0)).toList();
             add(
@@ -149,7 +149,7 @@ class EventsIT {
             cluster.use(arguments -> CulverProcess.startIn(earlier, arguments));
             CulverProcess first = cluster.startMailbox(ports.getFirst());
             CulverProcess last = cluster.startMailbox(ports.getLast());
-            var _ = cluster.startFrontend(ports.getFirst(), port);
+            cluster.startFrontend(ports.getFirst(), port);
             Path data = Cluster.data(folder, "mailbox", ports.getFirst(), 0);
             add(data, "called", Optional.of(new ReceiverAddress(receiver.address().toString())));
             add(data, "fetching", Optional.empty());
@@ -159,10 +159,10 @@ class EventsIT {
             first.kill();
             append(inAStep, inAStep); // by the node of 0.3
             last.kill();
-            var _ = cluster.startMailbox(ports.getFirst());
+            cluster.startMailbox(ports.getFirst());
             append(2 * inAStep, 2 * inAStep); // by the new node
             receiver.start();
-            var _ = cluster.startMailbox(ports.getLast());
+            cluster.startMailbox(ports.getLast());
             append(4 * inAStep, inAStep);
 
             await(5 * inAStep);
@@ -210,14 +210,10 @@ class EventsIT {
 
     private static void add(Path data, String name, Optional<ReceiverAddress> address) {
         try (AdministrationClient connection = AdministrationClient.open(data)) {
-            var _ =
-                    new OperationsClient(connection.channel())
-                            .run(
-                                    new AddReceiver(
-                                            new ReceiverName(name),
-                                            Optional.empty(),
-                                            List.of(),
-                                            address));
+            new OperationsClient(connection.channel())
+                    .run(
+                            new AddReceiver(
+                                    new ReceiverName(name), Optional.empty(), List.of(), address));
         }
     }
 

@@ -48,7 +48,7 @@ class HandoverIT {
             cluster.route(ports);
             CulverProcess first = startNode(cluster, 0);
             addAccounts(0);
-            var _ = cluster.startRoutedFrontend(imap, frontendPage);
+            cluster.startRoutedFrontend(imap, frontendPage);
             try (Load load = Load.begin(imap, ACCOUNTS)) {
                 await(pages.getFirst(), "culver_owner_accounts", it -> it >= ACCOUNTS.size());
                 phase(load, "warming up");

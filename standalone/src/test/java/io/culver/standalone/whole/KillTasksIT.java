@@ -59,14 +59,14 @@ class KillTasksIT {
             try (AdministrationClient client = connect(first)) {
                 long task = beginImport(client, count);
                 hanging.pause();
-                var _ = cluster.startMailbox(second);
+                cluster.startMailbox(second);
                 try (AdministrationClient other = connect(second)) {
                     Task ended = awaitContinued(other, task);
                     assertEquals(count, messages(other));
 
                     hanging.resume();
                     assertEquals(ended, awaitContinued(client, task));
-                    var _ = hanging.stop(); // waits for its tasks
+                    hanging.stop(); // waits for its tasks
 
                     assertEquals(ended, awaitContinued(other, task));
                     assertEquals(count, messages(other));

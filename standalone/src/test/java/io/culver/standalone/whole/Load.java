@@ -169,7 +169,7 @@ final class Load implements AutoCloseable {
 
     static ImapClient logIn(int port, String account) {
         ImapClient client = ImapClient.connect(CulverProcess.loopback(port));
-        var _ = client.read();
+        client.read();
         client.login(account, CulverProcess.PASSWORD).orThrow();
         return client;
     }

@@ -118,7 +118,7 @@ class MixedLoginsIT {
 
     private String logIn(String user, String password) {
         try (ImapClient client = ImapClient.connect(CulverProcess.loopback(imap))) {
-            var _ = client.read();
+            client.read();
             return client.login(user, password).status();
         }
     }

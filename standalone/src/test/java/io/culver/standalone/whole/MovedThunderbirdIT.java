@@ -3,6 +3,7 @@ package io.culver.standalone.whole;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.standalone.Culver;
 import io.culver.standalone.server.SelfSignedCertificate;
 import io.culver.testkit.cassandra.CassandraNode;
@@ -57,7 +58,7 @@ class MovedThunderbirdIT {
                     try (CulverProcess _ = move(source, old, cassandra)) {
                         input.write("\n");
                         input.flush();
-                        var _ = readUntilAsked(output, lines);
+                        readUntilAsked(output, lines);
                     }
                 }
                 int exit = client.waitFor();
@@ -108,8 +109,8 @@ class MovedThunderbirdIT {
             run("account", "move", "--all", "--data=" + old, "--to=" + next);
             System.out.println(
                     "  moved in " + Duration.between(began, Instant.now()).toSeconds() + " s");
-            var _ = source.stop();
-            var _ = target.stop();
+            source.stop();
+            target.stop();
         }
         return serve(port, tlsPort, options);
     }
@@ -156,6 +157,7 @@ class MovedThunderbirdIT {
     }
 
     /** Shows the client's output up to the request to move the account, or to the end. */
+    @CanIgnoreReturnValue
     static boolean readUntilAsked(BufferedReader output, List<String> lines) throws IOException {
         String line = output.readLine();
         while (line != null) {

@@ -33,7 +33,7 @@ class OperationsOfTwoVersionsIT {
                 AdministrationClient client = AdministrationClient.open(data)) {
             client.run(AddAccounts.of(new LoginName("ada"), Secret.of("first")));
             assertTrue(client.run(new ShowCluster()).store().responds());
-            var _ = server.stop();
+            server.stop();
         }
         try (var _ = CulverProcess.start(serve)) {
             assertEquals(List.of("ada"), runEarlier(version, data, "account", "list"));

@@ -71,7 +71,7 @@ class PanelStormIT {
             for (int port : ports) {
                 nodes.add(cluster.startMailbox(port));
             }
-            var _ = cluster.startFrontend(ports.getFirst(), imap);
+            cluster.startFrontend(ports.getFirst(), imap);
             var _ = cluster.startHttp();
             Secret token =
                     run(AddAdministrator.of(
@@ -154,7 +154,7 @@ class PanelStormIT {
     }
 
     private void awaitChanges() throws Exception {
-        var _ = changes.drainPermits();
+        changes.drainPermits();
         while (!changes.tryAcquire(CHANGES_BETWEEN_FAULTS, 1, TimeUnit.SECONDS)) {
             for (Future<Boolean> worker : workers) {
                 if (worker.isDone()) {
@@ -202,7 +202,7 @@ class PanelStormIT {
     private ImapClient logIn(String name, String password) {
         ImapClient client =
                 ImapClient.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), imap));
-        var _ = client.read();
+        client.read();
         client.login(name, password).orThrow();
         return client;
     }

@@ -105,7 +105,7 @@ final class PostfixPage {
     static List<String> subjects(CulverServer server) {
         try (ImapClient client =
                 ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
+            client.read();
             client.login(ADA, PASSWORD).orThrow();
             client.command("EXAMINE INBOX").orThrow();
             return client

@@ -42,7 +42,7 @@ public final class ProcessHost implements TranscriptHost {
             client.addAccount(new LoginName(login()), Secret.of(CulverProcess.PASSWORD));
         }
         try (ImapClient client = connect()) {
-            var _ = client.read();
+            client.read();
             login(client);
             List<String> commands = new ArrayList<>();
             names(client.command("LIST \"\" *").orThrow().untagged()).stream()

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ final class Programs {
     private Programs() {}
 
     /** Where the program is on the path. Skips the test if it is not there. */
+    @CanIgnoreReturnValue
     static String require(String name) {
         Optional<Path> found =
                 Stream.of(System.getenv("PATH").split(":", -1))
@@ -28,6 +30,7 @@ final class Programs {
     }
 
     /** Runs a program with this input, checks its exit code, and returns its output. */
+    @CanIgnoreReturnValue
     static String run(int exit, String input, List<String> command)
             throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

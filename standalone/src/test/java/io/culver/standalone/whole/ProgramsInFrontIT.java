@@ -3,6 +3,7 @@ package io.culver.standalone.whole;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.SelfSignedCertificate;
 import io.culver.testkit.imap.ImapClient;
@@ -160,6 +161,7 @@ class ProgramsInFrontIT {
                 .replace("/etc/ssl/mail.pem", Daemon.certificateIn(folder).toString());
     }
 
+    @CanIgnoreReturnValue
     private String write(String name, String text) throws IOException {
         Path file = folder.resolve(name);
         Files.createDirectories(file.getParent());
@@ -195,7 +197,7 @@ class ProgramsInFrontIT {
     private String installRoundcube(
             List<String> blocks, CulverServer server, SelfSignedCertificate pair)
             throws IOException {
-        var _ = write("plugins/client_address/client_address.php", blocks.getFirst());
+        write("plugins/client_address/client_address.php", blocks.getFirst());
         for (String required : List.of("plugins/filesystem_attachments", "plugins/jqueryui")) {
             Files.createSymbolicLink(folder.resolve(required), ROUNDCUBE.resolve(required));
         }
@@ -210,7 +212,7 @@ class ProgramsInFrontIT {
                 $config['des_key'] = 'twenty-four octets long.';
                 """
                         .formatted(port, pair.certificate(), folder);
-        var _ = write("config/config.inc.php", settings + blocks.get(1));
+        write("config/config.inc.php", settings + blocks.get(1));
         for (String standard : List.of("config/defaults.inc.php", "config/mimetypes.php")) {
             Files.createSymbolicLink(folder.resolve(standard), ROUNDCUBE.resolve(standard));
         }

@@ -112,7 +112,7 @@ class PromotedClientsIT {
                 append("lost");
                 primary.kill();
                 run("b", "site", "promote", "--force");
-                var _ = standby.stop();
+                standby.stop();
                 serve("b", true);
                 append("later");
                 fetch();
@@ -123,7 +123,7 @@ class PromotedClientsIT {
                 assertTrue(run("b", "site", "rescue").contains("2 messages rescued"));
                 fetch();
                 input.append("\n").flush();
-                var _ = MovedThunderbirdIT.readUntilAsked(output, lines);
+                MovedThunderbirdIT.readUntilAsked(output, lines);
                 check(before);
             }
             int exit = thunderbird.waitFor();

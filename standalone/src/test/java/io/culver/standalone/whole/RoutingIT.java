@@ -85,7 +85,7 @@ class RoutingIT {
         }
         frontend = CulverProcess.freePort();
         management = CulverProcess.freePort();
-        var _ = cluster.startRoutedFrontend(frontend, management);
+        cluster.startRoutedFrontend(frontend, management);
     }
 
     /** A node that one test could not restart must not fail the others. */
@@ -179,13 +179,13 @@ class RoutingIT {
         Queue<Long> nanos = new ConcurrentLinkedQueue<>();
         List<ImapClient> clients = new ArrayList<>();
         try (alone) {
-            var _ = alone.startFrontend(firstNode, other);
+            alone.startFrontend(firstNode, other);
             var idle = new ArrayList<Idling>();
             for (int i = 0; i < SESSIONS; i++) {
                 String account = ACCOUNTS.get(i % ACCOUNTS.size());
                 ImapClient client = Load.logIn(frontend, account);
                 clients.add(client);
-                var _ = client.command("CREATE " + PUSHED); // only once for each account
+                client.command("CREATE " + PUSHED); // only once for each account
                 client.command("SELECT " + PUSHED).orThrow();
                 idle.add(new Idling(account, client.idle()));
             }

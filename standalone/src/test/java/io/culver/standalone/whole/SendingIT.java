@@ -207,11 +207,10 @@ class SendingIT {
             String options =
                     "-sSkv --ssl-reqd --user %1$s: --oauth2-bearer %2$s --login-options AUTH=%3$s --mail-from %1$s --mail-rcpt %1$s -T - smtp://127.0.0.1:%4$s"
                             .formatted(ADA, token, mechanism, page.submission);
-            var _ =
-                    Programs.run(
-                            0,
-                            "Subject: " + mechanism + "\r\n\r\n",
-                            List.of((Programs.require("curl") + " " + options).split(" ", -1)));
+            Programs.run(
+                    0,
+                    "Subject: " + mechanism + "\r\n\r\n",
+                    List.of((Programs.require("curl") + " " + options).split(" ", -1)));
 
             eventually(() -> subjects(culver).contains(mechanism));
         }

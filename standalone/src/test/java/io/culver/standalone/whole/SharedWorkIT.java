@@ -44,10 +44,10 @@ class SharedWorkIT {
                 var cluster = new Cluster(folder, CassandraNode.shared(), "shared_work")) {
             cluster.route(nodes);
             cluster.configure(settings(bucket));
-            var _ = cluster.startMailbox(nodes.getFirst());
-            var _ = cluster.startMailbox(nodes.getLast(), management);
-            var _ = cluster.startSearch(nodes.getFirst()); // rows stay until their mail is indexed
-            var _ = cluster.startFrontend(nodes.getFirst(), imap);
+            cluster.startMailbox(nodes.getFirst());
+            cluster.startMailbox(nodes.getLast(), management);
+            cluster.startSearch(nodes.getFirst()); // rows stay until their mail is indexed
+            cluster.startFrontend(nodes.getFirst(), imap);
             Path data = Cluster.data(folder, "mailbox", nodes.getFirst(), 0);
             try (var administration = AdministrationClient.open(data)) {
                 eventually(() ->
@@ -56,9 +56,8 @@ class SharedWorkIT {
                                         .count()
                                 == 2);
                 for (int i = 0; i < ACCOUNTS; i++) {
-                    var _ =
-                            administration.addAccount(
-                                    new LoginName("u" + i), Secret.of(CulverProcess.PASSWORD));
+                    administration.addAccount(
+                            new LoginName("u" + i), Secret.of(CulverProcess.PASSWORD));
                     fill("u" + i);
                 }
             }
@@ -107,7 +106,7 @@ class SharedWorkIT {
 
     private void fill(String login) {
         try (ImapClient client = ImapClient.connect(CulverProcess.loopback(imap))) {
-            var _ = client.read();
+            client.read();
             client.login(login, CulverProcess.PASSWORD).orThrow();
             client.append("INBOX", MESSAGE).orThrow();
         }

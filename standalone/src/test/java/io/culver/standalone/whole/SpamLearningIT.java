@@ -66,7 +66,7 @@ class SpamLearningIT {
                     List.of(
                             cluster.startMailbox(ports.getFirst()),
                             cluster.startMailbox(ports.getLast()));
-            var _ = cluster.startFrontend(ports.getFirst(), port);
+            cluster.startFrontend(ports.getFirst(), port);
             rspamd.answer(
                     _ -> calls.incrementAndGet() > 150 ? new Reply(503, "Away") : Reply.LEARNED);
             rspamd.start();

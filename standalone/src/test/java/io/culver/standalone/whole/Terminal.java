@@ -2,6 +2,7 @@ package io.culver.standalone.whole;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ final class Terminal implements AutoCloseable {
     }
 
     /** Runs a command that must succeed, and returns all that has appeared meanwhile. */
+    @CanIgnoreReturnValue
     String run(String command) throws IOException, InterruptedException {
         type(command + "\necho \"" + EXIT + "$?\"");
         String output = readThrough(EXIT);

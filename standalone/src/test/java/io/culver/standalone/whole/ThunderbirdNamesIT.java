@@ -68,7 +68,7 @@ class ThunderbirdNamesIT {
                             Culver.run(
                                     Stream.concat(command, Stream.of(options))
                                             .toArray(String[]::new)));
-                    var _ = old.stop();
+                    old.stop();
                     try (CulverProcess _ = serve("{names: {utf8: true}}")) {
                         input.write("\n");
                         input.flush();
@@ -101,7 +101,7 @@ class ThunderbirdNamesIT {
 
     private void fill() {
         try (ImapClient user = ImapClient.connectTlsTrustingAll(CulverProcess.loopback(tlsPort))) {
-            var _ = user.read();
+            user.read();
             user.login(CulverProcess.ACCOUNT, CulverProcess.PASSWORD).orThrow();
             for (String mailbox : List.of("INBOX.Lists", "INBOX.Lists.B&APw-cher")) {
                 user.command("CREATE " + mailbox).orThrow();

@@ -49,7 +49,7 @@ class TourIT {
 
     @Test
     void theTourPrintsWhatIsShown() throws IOException, InterruptedException {
-        var _ = Programs.require("curl");
+        Programs.require("curl");
         try (Terminal terminal = terminal()) {
             for (Step step : steps("What is special")) {
                 String output =
@@ -72,9 +72,9 @@ class TourIT {
             assertTrue(started.contains("IMAP over TLS on 127.0.0.1:" + tlsPort + "\n"), started);
             for (Step step : steps.subList(1, steps.size())) {
                 if (step.command.contains("account add")) { // it asks only on a real terminal
-                    var _ = terminal.run(step.command + " --password secret");
+                    terminal.run(step.command + " --password secret");
                 } else if (!step.command.contains(".example")) { // stands for the reader's server
-                    var _ = terminal.run(step.command);
+                    terminal.run(step.command);
                 }
             }
             assertTrue(terminal.run("grep -r old backup").contains("It is old."));

@@ -12,6 +12,7 @@ import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.Compaction;
@@ -206,6 +207,7 @@ public final class CqlClient implements AutoCloseable {
     }
 
     /** Executes statements, a few concurrently, and returns the rows of all. */
+    @CanIgnoreReturnValue
     public List<Row> all(List<? extends Statement<?>> statements) {
         List<Row> rows = new ArrayList<>();
         for (int from = 0; from < statements.size(); from += PARALLEL_MAX) {

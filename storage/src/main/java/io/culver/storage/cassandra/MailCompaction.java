@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.Compaction;
@@ -88,13 +89,13 @@ final class MailCompaction implements Compaction {
     public void tune(String table) {
         WritePermit.current().require();
         WritePermit.current().noteWrite();
-        var _ =
-                run(
-                        SimpleStatement.newInstance(
-                                "ALTER TABLE %s.%s WITH compaction = %s"
-                                        .formatted(keyspace, table, options())));
+        run(
+                SimpleStatement.newInstance(
+                        "ALTER TABLE %s.%s WITH compaction = %s"
+                                .formatted(keyspace, table, options())));
     }
 
+    @CanIgnoreReturnValue
     private List<Row> run(SimpleStatement statement) {
         try {
             return session.execute(statement.setTimeout(SchemaVersionTable.TIMEOUT)).all();

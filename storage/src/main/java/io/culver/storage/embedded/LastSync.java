@@ -87,7 +87,7 @@ final class LastSync implements AutoCloseable {
 
     private void write(long next) throws IOException {
         number = next;
-        var _ = file.write(ByteBuffer.allocate(OCTETS).putLong(next).putLong(~next).flip(), 0);
+        file.write(ByteBuffer.allocate(OCTETS).putLong(next).putLong(~next).flip(), 0);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.culver.testkit.bucket;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.culver.model.Octets;
@@ -124,6 +125,7 @@ public final class FakeS3 implements S3Server {
      * The requests since the last call that name an object in a folder, each as its method and that
      * name.
      */
+    @CanIgnoreReturnValue
     public List<String> takeRequests() {
         return Stream.generate(requests::poll).takeWhile(Objects::nonNull).toList();
     }

@@ -1,5 +1,6 @@
 package io.culver.testkit.cassandra;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.testkit.ThreadDump;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
@@ -138,11 +139,12 @@ public final class CassandraProcess implements CassandraNode {
 
     @Override
     public void restart() {
-        var _ = launch();
-        var _ = await();
+        launch();
+        await();
     }
 
     /** Starts the process without waiting, and returns its id. */
+    @CanIgnoreReturnValue
     public synchronized long launch() {
         if (isAlive()) {
             throw new IllegalStateException("the node is running: stop or kill it first");
@@ -156,6 +158,7 @@ public final class CassandraProcess implements CassandraNode {
     }
 
     /** Waits until the launched node answers, and returns its process id. */
+    @CanIgnoreReturnValue
     public long await() {
         return await(START_DEADLINE);
     }

@@ -1,5 +1,6 @@
 package io.culver.testkit.cassandra;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ public final class Management implements AutoCloseable {
      * @param arguments separated by spaces
      * @throws IOException if it fails, with its output
      */
+    @CanIgnoreReturnValue
     public String nodetool(String arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(directory.nodetool());
         command.addAll(List.of("--port", Integer.toString(port)));

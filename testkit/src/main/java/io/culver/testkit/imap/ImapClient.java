@@ -1,5 +1,6 @@
 package io.culver.testkit.imap;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.testkit.net.TrustAll;
 import java.io.EOFException;
 import java.io.IOException;
@@ -191,6 +192,7 @@ public final class ImapClient implements AutoCloseable {
     }
 
     /** Returns the next response. */
+    @CanIgnoreReturnValue
     public ResponseLine read() {
         try {
             return next();
@@ -262,6 +264,7 @@ public final class ImapClient implements AutoCloseable {
     }
 
     /** Sends a command, given without its tag, and reads up to the tagged response. */
+    @CanIgnoreReturnValue
     public Response command(String command) {
         List<ResponseLine> untagged = new ArrayList<>();
         ResponseLine tagged = command(command, untagged::add);
@@ -290,6 +293,7 @@ public final class ImapClient implements AutoCloseable {
     }
 
     /** Sends LOGIN with quoted strings. RFC 9051 §6.2.3 */
+    @CanIgnoreReturnValue
     public Response login(String name, String password) {
         return command("LOGIN " + quoted(name) + " " + quoted(password));
     }
@@ -299,6 +303,7 @@ public final class ImapClient implements AutoCloseable {
      *
      * @param arguments the mailbox and optional flags and date, in IMAP syntax
      */
+    @CanIgnoreReturnValue
     public Response append(String arguments, byte[] message) {
         return upload("APPEND " + arguments + " {" + message.length + "}", message);
     }
@@ -330,6 +335,7 @@ public final class ImapClient implements AutoCloseable {
     }
 
     /** Sends IDLE, and waits until the server accepts it. RFC 9051 §6.3.13 */
+    @CanIgnoreReturnValue
     public RunningIdle idle() {
         String tag = nextTag();
         sendLine(tag + " IDLE");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -62,6 +63,7 @@ public final class LmtpClient implements AutoCloseable {
      *
      * @return the last reply; the others must be positive
      */
+    @CanIgnoreReturnValue
     public String deliver(String recipient, byte[] message) throws IOException {
         send("MAIL FROM:<eve@example.com>\r\nRCPT TO:<" + recipient + ">\r\nDATA\r\n");
         play("S: 250\nS: 250\nS: 354");

@@ -3,6 +3,7 @@ package io.culver.testkit.net;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -28,7 +29,7 @@ public final class Pop3Client implements AutoCloseable {
         socket.setSoTimeout(120_000);
         socket.setTcpNoDelay(true);
         in = socket.getInputStream();
-        var _ = ok(reply());
+        ok(reply());
     }
 
     public static Pop3Client connect(InetSocketAddress server) throws IOException {
@@ -47,8 +48,8 @@ public final class Pop3Client implements AutoCloseable {
     }
 
     public Pop3Client logIn(String user, String password) throws IOException {
-        var _ = ok(command("USER " + user));
-        var _ = ok(command("PASS " + password));
+        ok(command("USER " + user));
+        ok(command("PASS " + password));
         return this;
     }
 
@@ -58,12 +59,14 @@ public final class Pop3Client implements AutoCloseable {
     }
 
     /** Sends a command, and returns the first line of its response. */
+    @CanIgnoreReturnValue
     public String command(String command) throws IOException {
         send(command);
         return reply();
     }
 
     /** Sends a command that must succeed with several lines, and returns these. */
+    @CanIgnoreReturnValue
     public List<String> lines(String command) throws IOException {
         send(command);
         return new String(octets(), ISO_8859_1).lines().toList();
@@ -84,7 +87,7 @@ public final class Pop3Client implements AutoCloseable {
 
     /** Reads a positive response of several lines, and returns them without their added dots. */
     public byte[] octets() throws IOException {
-        var _ = ok(reply());
+        ok(reply());
         var all = new ByteArrayOutputStream();
         while (hasMore()) {
             if (buffer[at] == '.') {
@@ -122,6 +125,7 @@ public final class Pop3Client implements AutoCloseable {
         return at < end;
     }
 
+    @CanIgnoreReturnValue
     private static String ok(String reply) throws IOException {
         if (!reply.startsWith("+OK")) {
             throw new IOException("expected +OK, received: " + reply);

@@ -1,5 +1,6 @@
 package io.culver.transfer.grpc;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -93,7 +94,7 @@ public final class AccountMail {
                         .setUse(MailboxCodec.encode(use))
                         .build();
         try {
-            var _ = ServiceCalls.change(() -> mailboxCalls().create(request));
+            ServiceCalls.change(() -> mailboxCalls().create(request));
         } catch (MailException refusal) {
             if (refusal.error() == MailError.USE_REFUSED) {
                 ensure(name, Optional.empty());
@@ -109,7 +110,7 @@ public final class AccountMail {
                         .setName(name.value())
                         .setSubscribed(true)
                         .build();
-        var _ = ServiceCalls.change(() -> mailboxCalls().subscribe(request));
+        ServiceCalls.change(() -> mailboxCalls().subscribe(request));
     }
 
     public MailboxSnapshot open(MailboxName name) {
@@ -210,7 +211,7 @@ public final class AccountMail {
                         .setUids(UidSetCodec.encode(uids))
                         .setChange(FlagCodec.encode(change))
                         .build();
-        var _ = ServiceCalls.change(() -> messageCalls().store(request));
+        ServiceCalls.change(() -> messageCalls().store(request));
     }
 
     /** Deletes those of the messages that have {@code \Deleted}. */
@@ -222,7 +223,7 @@ public final class AccountMail {
                         .setMailboxId(mailbox.status().id().value())
                         .setUids(UidSetCodec.encode(uids))
                         .build();
-        var _ = ServiceCalls.change(() -> messageCalls().expunge(request));
+        ServiceCalls.change(() -> messageCalls().expunge(request));
     }
 
     /** Reads the whole contents of messages, one after the other. */
@@ -272,6 +273,7 @@ public final class AccountMail {
     public record Appended(long mailboxId, List<Uid> uids) {}
 
     /** Appends all of these messages or none. After OUTCOME_UNKNOWN, either is possible. */
+    @CanIgnoreReturnValue
     public Appended append(MailboxName mailbox, List<FoundMessage> batch) {
         return append(mailbox, batch, false, () -> {});
     }
@@ -307,7 +309,7 @@ public final class AccountMail {
                         .setUids(UidSetCodec.encode(uids.build()))
                         .setTarget(target.value())
                         .build();
-        var _ = ServiceCalls.change(() -> messageCalls().copy(request));
+        ServiceCalls.change(() -> messageCalls().copy(request));
     }
 
     private MailboxesGrpc.MailboxesBlockingStub mailboxCalls() {

@@ -1,5 +1,6 @@
 package io.culver.transfer.grpc;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -111,7 +112,7 @@ public final class AccountMoves {
                 to,
                 progress,
                 out -> {
-                    var _ = read(request, login, out);
+                    read(request, login, out);
                 });
     }
 
@@ -254,11 +255,7 @@ public final class AccountMoves {
                                 .setMayBeOutdated(isHeld),
                         terms,
                         out -> {
-                            var _ =
-                                    read(
-                                            ReadAccountRequest.newBuilder().setWhole(true),
-                                            login,
-                                            out);
+                            read(ReadAccountRequest.newBuilder().setWhole(true), login, out);
                         });
         try (ArrivalCall<WriteAccountResponse> arrival =
                 new ArrivalCall<>(there.streams().writeAccount())) {
@@ -276,14 +273,13 @@ public final class AccountMoves {
             boolean wasHeld = hold(login);
             var hasEnd = new AtomicBoolean();
             try {
-                var _ =
-                        read(
-                                rest.setWhole(true),
-                                login,
-                                parts -> {
-                                    hasEnd.compareAndSet(false, isEnd(parts));
-                                    both.accept(parts);
-                                });
+                read(
+                        rest.setWhole(true),
+                        login,
+                        parts -> {
+                            hasEnd.compareAndSet(false, isEnd(parts));
+                            both.accept(parts);
+                        });
                 return dropped.after(arrival.finish());
             } catch (MailException failure) {
                 // An earlier attempt that held the account may have succeeded.
@@ -373,6 +369,7 @@ public final class AccountMoves {
     }
 
     /** Returns the last change whose messages were read. */
+    @CanIgnoreReturnValue
     private long read(
             ReadAccountRequest.Builder request, LoginName login, Consumer<AccountParts> out) {
         var until = new long[1];

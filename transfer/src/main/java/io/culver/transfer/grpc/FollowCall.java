@@ -1,5 +1,6 @@
 package io.culver.transfer.grpc;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.culver.model.AnnotationName;
 import io.culver.model.LoginName;
@@ -98,6 +99,7 @@ public final class FollowCall implements AutoCloseable {
      * @param scripts the annotations with all scripts; absent if those here stay
      * @param opens whether it only compares, and opens the account if it is equal
      */
+    @CanIgnoreReturnValue
     public Begun begin(
             LoginName login,
             FollowedAccount account,

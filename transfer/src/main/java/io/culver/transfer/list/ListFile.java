@@ -1,5 +1,6 @@
 package io.culver.transfer.list;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.transfer.InvalidInputException;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -143,12 +144,11 @@ public final class ListFile {
             throw new InvalidInputException("a JSON array: write each object on a line of its own");
         }
         if (firstLine().startsWith("{")) {
-            var _ =
-                    scanLines((number, line) -> {
-                        if (hasContent(line)) {
-                            visitJson(number, line, visitor);
-                        }
-                    });
+            scanLines((number, line) -> {
+                if (hasContent(line)) {
+                    visitJson(number, line, visitor);
+                }
+            });
         } else {
             visitCsv(visitor);
         }
@@ -169,6 +169,7 @@ public final class ListFile {
     }
 
     /** Passes on each line with its number, and returns how many there are. */
+    @CanIgnoreReturnValue
     public long scanLines(BiConsumer<Long, String> consumer) throws IOException {
         long number = 0;
         try (var text = new TextReader(source.open(), name);

@@ -1,5 +1,6 @@
 package io.culver.transfer.mail;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.MailboxName;
@@ -94,6 +95,7 @@ public final class MailImport {
     }
 
     /** Returns the places of the messages that the source passed on, but the account refused. */
+    @CanIgnoreReturnValue
     public Set<String> read(MailSource source) throws IOException {
         refused.clear();
         Visitor visitor = new Visitor();

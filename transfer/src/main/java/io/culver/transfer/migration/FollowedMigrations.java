@@ -67,12 +67,7 @@ public final class FollowedMigrations {
             AccountId id = client.findAccount(account.here());
             if (!isRecorded(id)) {
                 try (var call = new FollowCall(client.channel())) {
-                    var _ =
-                            call.begin(
-                                    account.here(),
-                                    FollowedAccount.UNKNOWN,
-                                    Optional.empty(),
-                                    false);
+                    call.begin(account.here(), FollowedAccount.UNKNOWN, Optional.empty(), false);
                     var _ = call.end(false, true, Optional.empty());
                 }
                 records.put(id, new FollowSource.Recorded(source, account));

@@ -68,9 +68,7 @@ final class RemoteConnection implements AutoCloseable {
         var _ = server.address();
         var connection = new RemoteConnection(connect(server, properties));
         try {
-            var _ =
-                    server.require(
-                            connection.wire.getInetAddress()); // it has resolved the name again
+            server.require(connection.wire.getInetAddress()); // it has resolved the name again
             connection.secure(server);
             connection.authenticate(login);
             return connection;

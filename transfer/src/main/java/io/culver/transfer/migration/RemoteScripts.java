@@ -2,6 +2,7 @@ package io.culver.transfer.migration;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.file.Presence;
 import io.culver.mime.Charsets;
 import java.io.IOException;
@@ -33,16 +34,13 @@ final class RemoteScripts {
     /** Reads them by ManageSieve. RFC 5804 */
     static List<Script> fromServer(RemoteServer server, RemoteLogin login) throws IOException {
         try (var connection = new LineConnection(server)) {
-            var _ = response(connection);
+            response(connection);
             if (connection.needsStartTls()) {
-                var _ = command(connection, "STARTTLS");
+                command(connection, "STARTTLS");
                 connection.encrypt();
-                var _ = response(connection);
+                response(connection);
             }
-            var _ =
-                    command(
-                            connection,
-                            "AUTHENTICATE \"PLAIN\" \"" + LineConnection.plain(login) + '"');
+            command(connection, "AUTHENTICATE \"PLAIN\" \"" + LineConnection.plain(login) + '"');
             List<Script> scripts = new ArrayList<>();
             for (Line name : command(connection, "LISTSCRIPTS")) {
                 String quoted = name.string().replace("\\", "\\\\").replace("\"", "\\\"");
@@ -58,12 +56,14 @@ final class RemoteScripts {
         }
     }
 
+    @CanIgnoreReturnValue
     private static List<Line> command(LineConnection connection, String command)
             throws IOException {
         connection.send(command);
         return response(connection);
     }
 
+    @CanIgnoreReturnValue
     private static List<Line> response(LineConnection connection) throws IOException {
         List<Line> lines = new ArrayList<>();
         while (true) {

@@ -1,5 +1,6 @@
 package io.culver.transfer.migration;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.transfer.InvalidInputException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -51,6 +52,7 @@ public record RemoteServer(
         return require(InetAddress.getByName(host));
     }
 
+    @CanIgnoreReturnValue
     InetAddress require(InetAddress address) throws ServerRefusedException {
         if (!allowed.test(address)) {
             throw new ServerRefusedException("the address of " + host + " is not allowed");

@@ -3,6 +3,7 @@ package io.culver.transfer.migration;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.Octets;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
@@ -194,20 +195,20 @@ final class RemoteUidls {
     private static void logIn(LineConnection pop3, RemoteLogin login) throws IOException {
         var _ = ok(pop3.line());
         if (pop3.needsStartTls()) {
-            var _ = ok(pop3, "STLS");
+            ok(pop3, "STLS");
             pop3.encrypt();
         }
         if (login.master().isPresent()) {
-            var _ = ok(pop3, "AUTH PLAIN");
-            var _ = ok(pop3, LineConnection.plain(login));
+            ok(pop3, "AUTH PLAIN");
+            ok(pop3, LineConnection.plain(login));
         } else {
-            var _ = ok(pop3, "USER " + login.user());
-            var _ = ok(pop3, "PASS " + new String(login.password().reveal(), UTF_8));
+            ok(pop3, "USER " + login.user());
+            ok(pop3, "PASS " + new String(login.password().reveal(), UTF_8));
         }
     }
 
     private static List<String> lines(LineConnection pop3, String command) throws IOException {
-        var _ = ok(pop3, command);
+        ok(pop3, command);
         List<String> lines = new ArrayList<>();
         for (String line = pop3.line(); !line.equals("."); line = pop3.line()) {
             lines.add(line.startsWith(".") ? line.substring(1) : line);
@@ -215,6 +216,7 @@ final class RemoteUidls {
         return lines;
     }
 
+    @CanIgnoreReturnValue
     private static String ok(LineConnection pop3, String command) throws IOException {
         pop3.send(command);
         return ok(pop3.line());

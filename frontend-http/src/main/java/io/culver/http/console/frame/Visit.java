@@ -1,5 +1,6 @@
 package io.culver.http.console.frame;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
@@ -194,6 +195,7 @@ public final class Visit {
         return failure;
     }
 
+    @CanIgnoreReturnValue
     public <R extends Record> R run(Operation<?, R> operation) {
         return client.run(operation);
     }
@@ -211,6 +213,7 @@ public final class Visit {
     }
 
     /** For logins: a token that has ended would fail the call. */
+    @CanIgnoreReturnValue
     public <R extends Record> R runWithoutToken(Operation<?, R> operation) {
         return backend.client(request, Optional.empty()).run(operation);
     }

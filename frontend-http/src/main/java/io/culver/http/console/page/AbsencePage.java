@@ -66,15 +66,14 @@ final class AbsencePage {
         if (from.isPresent() && until.isPresent() && !until.get().isAfter(from.get())) {
             throw Failure.in("until", "absence.ends-first").refusal();
         }
-        var _ =
-                visit.run(
-                        new SetAbsence(
-                                visit.account(),
-                                isOn ? Switch.ON : Switch.OFF,
-                                form.changed("subject"),
-                                form.changed("text").map(it -> it.replace("\r\n", "\n")),
-                                from,
-                                until));
+        visit.run(
+                new SetAbsence(
+                        visit.account(),
+                        isOn ? Switch.ON : Switch.OFF,
+                        form.changed("subject"),
+                        form.changed("text").map(it -> it.replace("\r\n", "\n")),
+                        from,
+                        until));
         return visit.done("/absence", isOn ? "absence-on" : "absence-off");
     }
 }

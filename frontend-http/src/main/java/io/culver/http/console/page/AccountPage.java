@@ -83,10 +83,7 @@ final class AccountPage {
         if (storage.isEmpty()) {
             return visit.done("/account", "unchanged");
         }
-        var _ =
-                visit.run(
-                        new ChangeQuota(
-                                visit.account(), storage, Optional.empty(), Optional.empty()));
+        visit.run(new ChangeQuota(visit.account(), storage, Optional.empty(), Optional.empty()));
         return visit.done("/account", "saved");
     }
 
@@ -95,17 +92,17 @@ final class AccountPage {
         if (!visit.form().entered("new").equals(visit.form().entered("repeated"))) {
             throw Failure.in("repeated", "security.not-repeated").refusal();
         }
-        var _ = visit.run(SetPassword.of(visit.account(), password));
+        visit.run(SetPassword.of(visit.account(), password));
         return visit.done("/account", "password-changed");
     }
 
     private static Response disable(Visit visit) {
-        var _ = visit.run(new DisableAccount(visit.account()));
+        visit.run(new DisableAccount(visit.account()));
         return visit.done("/account", "disabled");
     }
 
     private static Response enable(Visit visit) {
-        var _ = visit.run(new EnableAccount(visit.account()));
+        visit.run(new EnableAccount(visit.account()));
         return visit.done("/account", "enabled");
     }
 }

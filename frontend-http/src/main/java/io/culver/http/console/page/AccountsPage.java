@@ -56,17 +56,16 @@ public final class AccountsPage {
     }
 
     private static Response erase(Visit visit) {
-        var _ =
-                visit.run(
-                        new EraseAccount(
-                                visit.form().requiredTyped("name", LoginName::new),
-                                visit.form().text("id")));
+        visit.run(
+                new EraseAccount(
+                        visit.form().requiredTyped("name", LoginName::new),
+                        visit.form().text("id")));
         return visit.done("/accounts/undelete", "erasure-ordered");
     }
 
     private static Response undelete(Visit visit) {
         LoginName name = visit.form().requiredTyped("name", LoginName::new);
-        var _ = visit.run(new UndeleteAccount(name));
+        visit.run(new UndeleteAccount(name));
         return Response.seeOther(Link.to("/account", "account", name, "done", "undeleted"));
     }
 
@@ -76,7 +75,7 @@ public final class AccountsPage {
 
     private static Response add(Visit visit) {
         LoginName name = TypedAddress.inKnownDomain(visit, "name");
-        var _ = visit.run(AddAccounts.of(name, visit.form().required("password", Secret.class)));
+        visit.run(AddAccounts.of(name, visit.form().required("password", Secret.class)));
         return Response.seeOther(Link.to("/account", "account", name, "done", "account-added"));
     }
 

@@ -48,10 +48,9 @@ final class AppPasswordsPage {
     }
 
     private static Response revoke(Visit visit) {
-        var _ =
-                visit.run(
-                        new RevokeAppPassword(
-                                visit.account(), visit.form().required("revoked", String.class)));
+        visit.run(
+                new RevokeAppPassword(
+                        visit.account(), visit.form().required("revoked", String.class)));
         return visit.done("/app-passwords", "revoked");
     }
 }

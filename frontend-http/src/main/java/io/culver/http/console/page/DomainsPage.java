@@ -75,16 +75,9 @@ final class DomainsPage {
     private static Response add(Visit visit) {
         DomainName domain = domain(visit);
         Optional<QuotaAmount> none = Optional.empty();
-        var _ =
-                visit.run(
-                        new AddDomain(
-                                domain,
-                                visit.form().text("displayName"),
-                                none,
-                                none,
-                                none,
-                                none,
-                                none));
+        visit.run(
+                new AddDomain(
+                        domain, visit.form().text("displayName"), none, none, none, none, none));
         return Response.seeOther(
                 Link.to("/domains/show", "domain", domain, "done", "domain-added"));
     }
@@ -168,7 +161,7 @@ final class DomainsPage {
                     new SetBrand(
                             domain, Optional.empty(), Optional.empty(), Optional.of(file), false));
         } finally {
-            var _ = visit.run(new DeleteFile(file.value()));
+            visit.run(new DeleteFile(file.value()));
         }
     }
 
@@ -185,7 +178,7 @@ final class DomainsPage {
     }
 
     private static Response saved(Visit visit, Operation<?, ?> change) {
-        var _ = visit.run(change);
+        visit.run(change);
         return done(visit, "saved");
     }
 

@@ -52,27 +52,23 @@ final class FiltersPage {
 
     private static Response store(Visit visit) {
         Form form = visit.form();
-        var _ =
-                visit.run(
-                        new AddRule(
-                                visit.account(),
-                                form.required("field", Rule.Part.class),
-                                form.required("match", Rule.Match.class),
-                                form.requiredTyped("value", it -> it),
-                                form.optional("fileInto", MailboxName.class),
-                                form.has("markRead"),
-                                form.has("flag"),
-                                form.has("discard"),
-                                form.text("forward"),
-                                form.proof()));
+        visit.run(
+                new AddRule(
+                        visit.account(),
+                        form.required("field", Rule.Part.class),
+                        form.required("match", Rule.Match.class),
+                        form.requiredTyped("value", it -> it),
+                        form.optional("fileInto", MailboxName.class),
+                        form.has("markRead"),
+                        form.has("flag"),
+                        form.has("discard"),
+                        form.text("forward"),
+                        form.proof()));
         return visit.done("/filters", "saved");
     }
 
     private static Response remove(Visit visit) {
-        var _ =
-                visit.run(
-                        new RemoveRule(
-                                visit.account(), visit.form().required("rule", String.class)));
+        visit.run(new RemoveRule(visit.account(), visit.form().required("rule", String.class)));
         return visit.done("/filters", "saved");
     }
 }

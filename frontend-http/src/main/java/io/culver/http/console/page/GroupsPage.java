@@ -67,7 +67,7 @@ final class GroupsPage {
     }
 
     private static Response delete(Visit visit) {
-        var _ = visit.run(new DeleteGroup(visit.form().requiredTyped("group", GroupName::parse)));
+        visit.run(new DeleteGroup(visit.form().requiredTyped("group", GroupName::parse)));
         return visit.done("/groups", "saved");
     }
 

@@ -1,5 +1,6 @@
 package io.culver.http.console.page;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Form;
 import io.culver.http.console.frame.Link;
@@ -106,12 +107,12 @@ public final class HoldsPage {
     }
 
     private static Response approve(Visit visit) {
-        var _ = run(visit, new ApproveRequest(matter(visit), request(visit)));
+        run(visit, new ApproveRequest(matter(visit), request(visit)));
         return done(matter(visit), "hold-approved");
     }
 
     private static Response withdraw(Visit visit) {
-        var _ = run(visit, new WithdrawRequest(matter(visit), request(visit)));
+        run(visit, new WithdrawRequest(matter(visit), request(visit)));
         return done(matter(visit), "hold-withdrawn");
     }
 
@@ -138,7 +139,7 @@ public final class HoldsPage {
             if (operation.isTask()) {
                 return TasksPage.start(visit, operation);
             }
-            var _ = visit.run(operation);
+            visit.run(operation);
             return done(matter(visit), "hold-released");
         } catch (MailException refusal) {
             if (OpenRequest.isAwaitedBy(refusal)) {
@@ -148,6 +149,7 @@ public final class HoldsPage {
         }
     }
 
+    @CanIgnoreReturnValue
     private static <R extends Record> R run(Visit visit, Operation<?, R> operation) {
         try {
             return visit.run(operation);

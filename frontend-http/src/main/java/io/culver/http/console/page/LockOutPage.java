@@ -88,7 +88,7 @@ final class LockOutPage {
 
     private static boolean succeeds(Visit visit, Operation<?, ?> revocation) {
         try {
-            var _ = visit.run(revocation);
+            visit.run(revocation);
             return true;
         } catch (MailException _) {
             return false;

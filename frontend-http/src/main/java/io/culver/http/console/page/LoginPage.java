@@ -125,7 +125,7 @@ public final class LoginPage {
     private static void endLogin(Visit visit) {
         if (visit.caller().isPresent()) {
             String token = Cookie.LOGIN.in(visit.request()).orElseThrow();
-            var _ = visit.runWithoutToken(new LogOut(Secret.of(token)));
+            visit.runWithoutToken(new LogOut(Secret.of(token)));
         }
     }
 }

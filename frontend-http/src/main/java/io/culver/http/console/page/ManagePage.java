@@ -41,35 +41,34 @@ final class ManagePage {
         if (!visit.form().isChanged("person")) {
             return visit.done("/account", "unchanged");
         }
-        var _ = visit.run(new SetPerson(visit.account(), visit.form().entered("person")));
+        visit.run(new SetPerson(visit.account(), visit.form().entered("person")));
         return visit.done("/account", "saved");
     }
 
     private static Response alias(Visit visit, String field, boolean removes) {
-        var _ =
-                visit.run(
-                        new ChangeAlias(
-                                visit.account(),
-                                removes
-                                        ? visit.form().required(field, LoginName.class)
-                                        : TypedAddress.in(visit, field),
-                                removes));
+        visit.run(
+                new ChangeAlias(
+                        visit.account(),
+                        removes
+                                ? visit.form().required(field, LoginName.class)
+                                : TypedAddress.in(visit, field),
+                        removes));
         return visit.done("/account", "saved");
     }
 
     private static Response rename(Visit visit) {
         LoginName next = TypedAddress.inKnownDomain(visit, "newName");
-        var _ = visit.run(new RenameAccount(visit.account(), next, visit.form().has("keep")));
+        visit.run(new RenameAccount(visit.account(), next, visit.form().has("keep")));
         return Response.seeOther(Link.to("/account", "account", next, "done", "saved"));
     }
 
     private static Response delete(Visit visit) {
-        var _ = visit.run(new DeleteAccount(visit.account(), false));
+        visit.run(new DeleteAccount(visit.account(), false));
         return Response.seeOther(Link.to("/accounts/undelete", "done", "deleted"));
     }
 
     private static Response erase(Visit visit) {
-        var _ = visit.run(new DeleteAccount(visit.account(), true));
+        visit.run(new DeleteAccount(visit.account(), true));
         return Response.seeOther(Link.to("/accounts", "done", "erased"));
     }
 
@@ -79,7 +78,7 @@ final class ManagePage {
     }
 
     private static Response importFile(Visit visit) {
-        var _ = visit.run(new ShowAccount(visit.account())); // before the file is sent
+        visit.run(new ShowAccount(visit.account())); // before the file is sent
         return TasksPage.start(
                 visit,
                 ImportMail.of(

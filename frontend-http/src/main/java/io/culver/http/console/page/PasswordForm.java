@@ -32,7 +32,7 @@ final class PasswordForm {
             if (visit.isOwn()) {
                 return changeOwn(visit, password, next);
             }
-            var _ = visit.run(SetPassword.of(visit.account(), password));
+            visit.run(SetPassword.of(visit.account(), password));
             return visit.done(next, NOTICE);
         } catch (MailException e) {
             throw visit.explain(e.error(), String.valueOf(e.getMessage()), "/security/password")

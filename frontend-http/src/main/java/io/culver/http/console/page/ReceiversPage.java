@@ -115,7 +115,7 @@ public final class ReceiversPage {
     }
 
     private static Response remove(Visit visit) {
-        var _ = visit.run(named(visit, RemoveReceiver::new));
+        visit.run(named(visit, RemoveReceiver::new));
         return visit.done("/receivers", "saved");
     }
 

@@ -70,7 +70,7 @@ final class SafetyPage {
         return Route.post(
                 "/safety/" + name,
                 guard.apply(visit -> {
-                    var _ = visit.run(operation.apply(visit));
+                    visit.run(operation.apply(visit));
                     return visit.done("/safety", "saved");
                 }),
                 SafetyPage::show);
@@ -161,7 +161,7 @@ final class SafetyPage {
         String id = visit.form().required("setting", String.class);
         for (Revocable it : Revocable.in(visit).all()) {
             if (it.id().equals(id)) {
-                var _ = visit.run(it.revocation());
+                visit.run(it.revocation());
             }
         }
         return visit.done("/safety", "saved");

@@ -88,13 +88,12 @@ final class SecurityPage {
 
     private static Response confirm(Visit visit) {
         Form form = visit.form();
-        var _ =
-                visit.run(
-                        new ConfirmSecondFactor(
-                                visit.account(),
-                                form.required("seed", Seed.class),
-                                code(form, "code").orElseThrow(() -> Form.missing("code")),
-                                form.secret("password")));
+        visit.run(
+                new ConfirmSecondFactor(
+                        visit.account(),
+                        form.required("seed", Seed.class),
+                        code(form, "code").orElseThrow(() -> Form.missing("code")),
+                        form.secret("password")));
         return changed(visit, "factor-on");
     }
 
@@ -104,7 +103,7 @@ final class SecurityPage {
                 Optional.of(form.entered("password") + code(form, "last-code").orElse(""))
                         .filter(it -> !it.isEmpty())
                         .map(Secret::of);
-        var _ = visit.run(new RemoveSecondFactor(visit.account(), proof));
+        visit.run(new RemoveSecondFactor(visit.account(), proof));
         return changed(visit, "factor-off");
     }
 

@@ -76,7 +76,7 @@ public final class SeveralAccounts {
         Map<LoginName, Failure> refused = new LinkedHashMap<>();
         for (LoginName it : accounts) {
             try {
-                var _ = visit.run(operation.apply(it));
+                visit.run(operation.apply(it));
             } catch (MailException refusal) {
                 refused.put(
                         it, visit.explain(refusal.error(), String.valueOf(refusal.getMessage())));

@@ -98,36 +98,34 @@ public final class SharingPage {
     }
 
     private static Response share(Visit visit, Grantee with, RightLetters rights) {
-        var _ =
-                visit.run(
-                        new ShareMailbox(
-                                visit.account(),
-                                visit.form().required("mailbox", MailboxName.class),
-                                with,
-                                rights,
-                                visit.form().proof()));
+        visit.run(
+                new ShareMailbox(
+                        visit.account(),
+                        visit.form().required("mailbox", MailboxName.class),
+                        with,
+                        rights,
+                        visit.form().proof()));
         return visit.done("/sharing", "saved");
     }
 
     private static Response showSender(Visit visit) {
-        var _ = visit.run(new ShowAccount(visit.account())); // no form for an account out of reach
+        visit.run(new ShowAccount(visit.account())); // no form for an account out of reach
         return visit.show("sender", Map.of());
     }
 
     private static Response addSender(Visit visit) {
         Form form = visit.form();
-        var _ =
-                visit.run(
-                        new ChangeSender(
-                                visit.account(),
-                                form.requiredTyped("sender", Grantee::new),
-                                false,
-                                form.proof()));
+        visit.run(
+                new ChangeSender(
+                        visit.account(),
+                        form.requiredTyped("sender", Grantee::new),
+                        false,
+                        form.proof()));
         return visit.done("/sharing", "saved");
     }
 
     private static Response removeSender(Visit visit) {
-        var _ = visit.run(senderRemoval(visit));
+        visit.run(senderRemoval(visit));
         return visit.done("/sharing", "saved");
     }
 

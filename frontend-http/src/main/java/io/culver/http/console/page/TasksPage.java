@@ -74,7 +74,7 @@ public final class TasksPage {
     static long run(Visit visit, Operation<?, ?> operation) {
         long task = visit.client().start(operation);
         try {
-            var _ = visit.run(new AwaitTask(task, Optional.of(QUICK_SECONDS)));
+            visit.run(new AwaitTask(task, Optional.of(QUICK_SECONDS)));
         } catch (MailException _) {
             // The task has started, so only its own page can say how it ends.
         }

@@ -47,7 +47,7 @@ final class TypedAddress {
 
     private static boolean isKnown(Visit visit, DomainName domain) {
         try {
-            var _ = visit.run(new ShowDomain(domain));
+            visit.run(new ShowDomain(domain));
             return true;
         } catch (MailException refusal) {
             refusal.rethrowUnless(MailError.NO_SUCH_ACCOUNT);

@@ -42,11 +42,9 @@ final class Upload {
             StoredFile stored =
                     visit.client()
                             .upload(name, new ByteArrayInputStream(file.readNBytes(most + 1)));
-            var _ =
-                    visit.request()
-                            .body()
-                            .transferTo(
-                                    OutputStream.nullOutputStream()); // browsers read no response
+            visit.request()
+                    .body()
+                    .transferTo(OutputStream.nullOutputStream()); // browsers read no response
             // before they have sent all
             return stored;
         } catch (IOException _) {

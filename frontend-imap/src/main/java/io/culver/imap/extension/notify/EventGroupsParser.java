@@ -56,7 +56,7 @@ final class EventGroupsParser {
             if (selected.isPresent()) {
                 throw in.error("at most one of SELECTED and SELECTED-DELAYED");
             }
-            var _ = in.atom();
+            in.atom();
             List<FetchItem.Attribute> newMessages = new ArrayList<>();
             Set<EventName> events = events(true, newMessages);
             selected = Optional.of(new OfSelected(events, isDelayed, newMessages));

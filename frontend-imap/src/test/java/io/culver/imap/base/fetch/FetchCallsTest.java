@@ -21,7 +21,7 @@ class FetchCallsTest {
     void logIn() {
         host.newAccount();
         client = host.connect();
-        var _ = client.read();
+        client.read();
         host.login(client);
     }
 

@@ -51,7 +51,7 @@ class HostileMailTest {
     @MethodSource("mails")
     void returnsItUnchangedAndItsStructureInBounds(HostileMail mail) {
         try (ImapClient client = HOST.connect()) {
-            var _ = client.read();
+            client.read();
             HOST.login(client);
             client.appendBinary("INBOX", mail.octets()).orThrow();
             client.command("SELECT INBOX").orThrow();
@@ -79,7 +79,7 @@ class HostileMailTest {
     void selectsHeaderFieldsAmongAHundredThousandLines() {
         String to = "To: user@example.org\r\n".repeat(100_000);
         try (ImapClient client = HOST.connect()) {
-            var _ = client.read();
+            client.read();
             HOST.login(client);
             String message = "Subject: many\r\n" + to + "From: a@b.example\r\n\r\nbody\r\n";
             client.append("INBOX", message.getBytes(ISO_8859_1)).orThrow();

@@ -73,7 +73,7 @@ class CatenateTest {
 
     private static ImapClient loggedIn(CulverHost host) {
         ImapClient client = host.connect();
-        var _ = client.read();
+        client.read();
         host.login(client);
         return client;
     }

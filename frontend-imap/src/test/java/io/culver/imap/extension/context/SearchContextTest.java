@@ -216,7 +216,7 @@ class SearchContextTest {
 
     private static ImapClient selected() {
         ImapClient client = HOST.connect();
-        var _ = client.read();
+        client.read();
         HOST.login(client);
         client.command("SELECT INBOX").orThrow();
         return client;

@@ -45,7 +45,7 @@ class IdTest {
     private void sendId(String arguments) {
         var id = new Id();
         var client = id.parse(new ArgumentReader(Frame.of(" " + arguments), false));
-        var _ = id.run(client, session, new Responder(new ResponseWriter(octets -> {}, false)));
+        id.run(client, session, new Responder(new ResponseWriter(octets -> {}, false)));
     }
 
     private List<Object> clients() {

@@ -53,7 +53,7 @@ class InProgressTest {
         host = new CulverHost(Optional.empty(), AdmissionConfig.STANDARD, timeouts);
         host.newAccount();
         client = host.connect();
-        var _ = client.read();
+        client.read();
         host.login(client);
         client.append("INBOX", "Subject: x\r\n\r\ny".getBytes(StandardCharsets.US_ASCII)).orThrow();
         client.command("CREATE other").orThrow();

@@ -79,13 +79,12 @@ class ProgressNoticesTest {
                             sent.add(text(octets));
                             notice.countDown();
                         });
-        var _ =
-                notices.await(
-                        out,
-                        _ -> {
-                            await(notice);
-                            return "";
-                        });
+        notices.await(
+                out,
+                _ -> {
+                    await(notice);
+                    return "";
+                });
         assertEquals(
                 "* OK [INPROGRESS (NIL NIL NIL)] Still working\r\n",
                 sent.stream().findFirst().orElseThrow());

@@ -88,7 +88,7 @@ class EsearchTest {
 
     private ImapClient newClient() {
         ImapClient connected = host.connect();
-        var _ = connected.read();
+        connected.read();
         host.login(connected);
         return connected;
     }

@@ -48,7 +48,7 @@ class QresyncTest {
 
     private static ImapClient connect() {
         ImapClient client = HOST.connect();
-        var _ = client.read();
+        client.read();
         HOST.login(client);
         return client;
     }

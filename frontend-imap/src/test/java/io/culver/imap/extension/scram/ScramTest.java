@@ -48,7 +48,7 @@ class ScramTest {
 
     private static ImapClient connect() {
         ImapClient client = host.connect();
-        var _ = client.read();
+        client.read();
         client.startTlsTrustingAll();
         return client;
     }

@@ -30,7 +30,7 @@ class WithinTest {
     void fillMailbox() {
         host.newAccount();
         client = host.connect();
-        var _ = client.read();
+        client.read();
         host.login(client);
         append("01-Mar-2024 00:59:31 +0100");
         append("29-Feb-2024 23:59:30 +0000");

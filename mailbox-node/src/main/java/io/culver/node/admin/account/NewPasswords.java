@@ -43,11 +43,10 @@ final class NewPasswords implements FileRun.Step {
             Passwords.check(HashSchemes.unwrap(account.credential()));
         } else {
             // The lines of a file run on threads of their own, which do not know the caller.
-            var _ =
-                    on.onBehalf(() -> {
-                        on.accounts().setPassword(login, account.credential());
-                        return id;
-                    });
+            on.onBehalf(() -> {
+                on.accounts().setPassword(login, account.credential());
+                return id;
+            });
             log(login, "");
         }
         changed.incrementAndGet();

@@ -51,12 +51,11 @@ final class PasswdFile {
     }
 
     static void visit(ListFile list, Format format, ListFile.Visitor visitor) throws IOException {
-        var _ =
-                list.scanLines((number, line) -> {
-                    if (ListFile.hasContent(line)) {
-                        visit(number, line, format, visitor);
-                    }
-                });
+        list.scanLines((number, line) -> {
+            if (ListFile.hasContent(line)) {
+                visit(number, line, format, visitor);
+            }
+        });
     }
 
     private static void visit(long number, String line, Format format, ListFile.Visitor visitor) {

@@ -106,13 +106,9 @@ public record AttentionTopic(
 
     private void remove(Optional<DomainName> domain, AccountId account) {
         Table<Alarms> table = table(domain);
-        var _ = table.deleteIfDamaged(ROW);
-        var _ =
-                table.update(
-                        ROW,
-                        row ->
-                                row.map(it -> without(it, account))
-                                        .filter(it -> !it.alarms.isEmpty()));
+        table.deleteIfDamaged(ROW);
+        table.update(
+                ROW, row -> row.map(it -> without(it, account)).filter(it -> !it.alarms.isEmpty()));
     }
 
     private static Alarms without(Alarms all, AccountId account) {
@@ -134,8 +130,8 @@ public record AttentionTopic(
 
     private void add(Optional<DomainName> domain, List<Alarm> more) {
         Table<Alarms> table = table(domain);
-        var _ = table.deleteIfDamaged(ROW);
-        var _ = table.update(ROW, row -> Optional.of(merge(more, row)));
+        table.deleteIfDamaged(ROW);
+        table.update(ROW, row -> Optional.of(merge(more, row)));
     }
 
     private Alarms merge(List<Alarm> more, Optional<Alarms> row) {

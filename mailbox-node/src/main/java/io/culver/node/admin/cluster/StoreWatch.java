@@ -35,7 +35,7 @@ final class StoreWatch {
 
     /** Waits for a new answer. */
     void refresh() {
-        var _ = Parallel.await(ask());
+        Parallel.await(ask());
     }
 
     /** The last answer. If that is old, the store is asked for the next caller. */

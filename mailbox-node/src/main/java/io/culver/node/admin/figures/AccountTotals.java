@@ -86,7 +86,7 @@ public final class AccountTotals {
                     storage.add(storageOf(entry.account()));
                 });
         String row = Integer.toString(slice.index());
-        var _ = slices.deleteIfDamaged(row);
+        slices.deleteIfDamaged(row);
         slices.put(row, new Total(accounts.sum(), storage.sum(), twinNames.sum() > 0));
     }
 

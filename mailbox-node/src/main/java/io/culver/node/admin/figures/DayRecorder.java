@@ -48,8 +48,8 @@ final class DayRecorder {
             process = random.nextLong(1, Long.MAX_VALUE);
         }
         StoredDay.Report report = report();
-        var _ = table.deleteIfDamaged(ROW);
-        var _ = table.update(ROW, row -> Optional.of(merge(row, report, levels)));
+        table.deleteIfDamaged(ROW);
+        table.update(ROW, row -> Optional.of(merge(row, report, levels)));
         saved = report.deliveries();
     }
 

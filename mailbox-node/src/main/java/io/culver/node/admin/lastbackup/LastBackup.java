@@ -22,7 +22,7 @@ public record LastBackup(Instant begun) {
     /** Only logs a failure: a store that accepts no writes can still be backed up. */
     public void writeTo(Registry registry) {
         try {
-            var _ = table(registry).deleteIfDamaged(NAME);
+            table(registry).deleteIfDamaged(NAME);
             table(registry).put(NAME, this);
         } catch (MailException e) {
             log.atWarn()

@@ -48,7 +48,7 @@ public record People(Registry registry, HostedDomains domains) implements Direct
     void setName(DirectoryEntry entry, Optional<String> name) {
         Optional<String> before = nameOf(entry.account());
         index(entry, words(name), NameList::add);
-        var _ = table(entry.account()).deleteIfDamaged(entry.account().toString());
+        table(entry.account()).deleteIfDamaged(entry.account().toString());
         table(entry.account()).putOrDelete(entry.account().toString(), name.map(Person::new));
         index(
                 entry,

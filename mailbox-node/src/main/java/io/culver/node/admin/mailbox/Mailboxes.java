@@ -54,7 +54,7 @@ final class Mailboxes {
         owner.executeTogether(
                 "mailbox",
                 commit -> {
-                    var _ = commit.add(request);
+                    commit.add(request);
                     rest.clear();
                     rest.addAll(subscriptions);
                     addWhileRoom(rest, commit);

@@ -61,7 +61,7 @@ public record ShareMailbox(
     public Done run(Call<MailboxTopic> on) {
         var mailboxes = new Mailboxes(on, account);
         AccountState state = mailboxes.current();
-        var _ = state.requireMailbox(mailbox);
+        state.requireMailbox(mailbox);
         AclIdentifiers identifiers = on.topic().identifiers();
         AclIdentifier identifier = identifiers.find(mailboxes.account(), with.name());
         if (!rights.rights().isEmpty()) {

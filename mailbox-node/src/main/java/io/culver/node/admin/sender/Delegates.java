@@ -172,13 +172,12 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
 
     private void change(AccountId account, UnaryOperator<Row> change) {
         Table<Row> table = table(account);
-        var _ = table.deleteIfDamaged(account.toString());
-        var _ =
-                table.update(
-                        account.toString(),
-                        row ->
-                                Optional.of(change.apply(row.orElse(Row.NONE)))
-                                        .filter(it -> !it.equals(Row.NONE)));
+        table.deleteIfDamaged(account.toString());
+        table.update(
+                account.toString(),
+                row ->
+                        Optional.of(change.apply(row.orElse(Row.NONE)))
+                                .filter(it -> !it.equals(Row.NONE)));
     }
 
     private Table<Row> table(AccountId account) {

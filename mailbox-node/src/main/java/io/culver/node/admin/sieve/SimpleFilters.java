@@ -1,5 +1,6 @@
 package io.culver.node.admin.sieve;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.AnnotationName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -42,6 +43,7 @@ final class SimpleFilters {
         return text == null ? Optional.of(RuleScript.NONE) : RuleScript.read(text);
     }
 
+    @CanIgnoreReturnValue
     AbsenceNote requireAbsence() {
         return absence().orElseThrow(() -> edited(ABSENCE));
     }
@@ -102,7 +104,7 @@ final class SimpleFilters {
     }
 
     Map<AnnotationName, Optional<Octets>> with(AbsenceNote note) {
-        var _ = requireAbsence();
+        requireAbsence();
         Map<AnnotationName, Optional<Octets>> changes =
                 new HashMap<>(scripts.put(ABSENCE, note.script()));
         NavigableMap<ScriptName, String> texts = new TreeMap<>(scripts.texts());

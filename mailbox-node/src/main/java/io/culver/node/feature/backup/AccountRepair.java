@@ -68,9 +68,8 @@ final class AccountRepair {
         }
         for (; end > first.value(); end -= RetentionLimits.SWEPT_AT_ONCE) {
             long from = Math.max(first.value(), end - RetentionLimits.SWEPT_AT_ONCE);
-            var _ =
-                    contents.deleteAll(
-                            account, LongStream.range(from, end).mapToObj(EmailId::new).toList());
+            contents.deleteAll(
+                    account, LongStream.range(from, end).mapToObj(EmailId::new).toList());
         }
     }
 

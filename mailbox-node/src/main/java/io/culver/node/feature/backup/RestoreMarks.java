@@ -51,7 +51,7 @@ public final class RestoreMarks {
      */
     Restore begin(Instant begun, RandomGenerator random) {
         String id = HexFormat.of().toHexDigits(random.nextLong());
-        var _ = restores.deleteIfDamaged(RESTORE);
+        restores.deleteIfDamaged(RESTORE);
         return restores.update(
                         RESTORE,
                         row ->
@@ -87,7 +87,7 @@ public final class RestoreMarks {
     }
 
     void put(AccountId account, Mark mark) {
-        var _ = table(account).deleteIfDamaged(account.toString());
+        table(account).deleteIfDamaged(account.toString());
         table(account).put(account.toString(), mark);
     }
 

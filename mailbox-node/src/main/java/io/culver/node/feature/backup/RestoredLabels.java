@@ -54,9 +54,7 @@ public final class RestoredLabels {
                     0,
                     (partition, label) -> {
                         if (!repaired(label.get(), nextEmail).equals(label.get())) {
-                            var _ =
-                                    records.changeLabel(
-                                            account, partition, it -> repaired(it, nextEmail));
+                            records.changeLabel(account, partition, it -> repaired(it, nextEmail));
                         }
                     });
         }

@@ -205,7 +205,7 @@ public final class RestoredStore {
             var op = new OpId(new UUID(random.nextLong(), random.nextLong()));
             AccountOwner owner = owners.owner(account);
             new AccountUidls(store.uidls(), owners).keepAcrossRenewal(account, owner.current());
-            var _ = owner.execute(op, new Request.RenewUidValidity());
+            owner.execute(op, new Request.RenewUidValidity());
             new AccountReader(owners, store, accounts, catalogue)
                     .readToTheEnd(entry, ModSeq.ZERO, Set.of(), out);
         }

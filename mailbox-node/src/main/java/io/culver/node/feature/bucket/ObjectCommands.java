@@ -1,5 +1,6 @@
 package io.culver.node.feature.bucket;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.limits.ObjectLimits;
@@ -144,13 +145,12 @@ public final class ObjectCommands {
      * return that has not ended.
      */
     public void adopt() {
-        var _ =
-                run(
-                        _ -> {},
-                        _ -> {
-                            check(environment.watch()::adopt);
-                            var _ = resumeMovingIf(Direction.RETURNING);
-                        });
+        run(
+                _ -> {},
+                _ -> {
+                    check(environment.watch()::adopt);
+                    var _ = resumeMovingIf(Direction.RETURNING);
+                });
     }
 
     /** Leaves any other direction as it is. Returns the installation as it is afterwards. */
@@ -185,6 +185,7 @@ public final class ObjectCommands {
     /**
      * Runs work on another thread, so that this one can report, and notices a caller that is gone.
      */
+    @CanIgnoreReturnValue
     private Tally run(Consumer<Tally> progress, Consumer<Tally> work) {
         var tally = new Tally(environment.meters());
         Future<Tally> task =

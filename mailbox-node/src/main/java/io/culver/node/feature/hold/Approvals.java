@@ -305,7 +305,7 @@ public record Approvals(
                     }
                     return after;
                 };
-        var _ = store.requests(matter).update(before.key(), ifUnchanged);
+        store.requests(matter).update(before.key(), ifUnchanged);
     }
 
     private MatterAction action(

@@ -104,22 +104,19 @@ record Placing(
     private boolean write(Matter matter, AccountId id, Hold hold) {
         store.mendIfDamaged(id, hold);
         boolean wasReleased = store.find(id, matter).flatMap(Hold::released).isPresent();
-        var _ =
-                store.change(
-                        id,
-                        matter.id(),
-                        stored -> Optional.of(stored.orElse(hold).withRelease(Optional.empty())));
+        store.change(
+                id,
+                matter.id(),
+                stored -> Optional.of(stored.orElse(hold).withRelease(Optional.empty())));
         return wasReleased;
     }
 
     /** Records once what the hold keeps. */
     private void settle(Matter matter, AccountId id) {
-        var _ =
-                store.change(
-                        id,
-                        matter.id(),
-                        stored ->
-                                stored.map(it -> it.keptFrom().isPresent() ? it : settled(it, id)));
+        store.change(
+                id,
+                matter.id(),
+                stored -> stored.map(it -> it.keptFrom().isPresent() ? it : settled(it, id)));
     }
 
     private Hold settled(Hold hold, AccountId id) {

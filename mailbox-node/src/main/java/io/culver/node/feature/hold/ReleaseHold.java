@@ -80,13 +80,10 @@ public record ReleaseHold(
     private static void release(Releases releases, Matter matter, AccountId account) {
         HoldStore store = releases.store();
         Optional<Countdown> begun = Optional.of(Countdown.begin(store.clock().instant()));
-        var _ =
-                store.change(
-                        account,
-                        matter.id(),
-                        stored ->
-                                stored.map(it ->
-                                        it.withRelease(releases.running(it).or(() -> begun))));
+        store.change(
+                account,
+                matter.id(),
+                stored -> stored.map(it -> it.withRelease(releases.running(it).or(() -> begun))));
     }
 
     private List<Custodian> choose(List<Custodian> all, NameForms forms) {

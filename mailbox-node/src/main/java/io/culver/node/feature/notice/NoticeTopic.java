@@ -159,7 +159,7 @@ public final class NoticeTopic implements Topic {
                         "notice",
                         commit -> {
                             if (commit.earlier().isEmpty()) {
-                                var _ = commit.addRescued(append);
+                                commit.addRescued(append);
                             }
                         });
     }

@@ -114,7 +114,7 @@ public record UndeliveredMail(
                     }
                     return Optional.of(row.orElse(new Day(List.of(), false)).plus(next));
                 };
-        var _ = days(account).update(today, append);
+        days(account).update(today, append);
     }
 
     /** Comes before a new day is stored, as the sweep finds only the days of listed accounts. */
@@ -184,12 +184,12 @@ public record UndeliveredMail(
                 !oldest.isEmpty() && oldest.getFirst().getKey().compareTo(firstKept) < 0;
                 oldest = days.list(oldest.getFirst().getKey(), 1)) {
             if (isHeld) {
-                var _ = days.add(HELD + oldest.getFirst().getKey(), oldest.getFirst().getValue());
+                days.add(HELD + oldest.getFirst().getKey(), oldest.getFirst().getValue());
             }
             days.delete(oldest.getFirst().getKey());
         }
         Predicate<Listed> hasKeptDay = listed -> isHeld || listed.lastDay.compareTo(firstKept) >= 0;
-        var _ = accounts.update(key, row -> row.filter(hasKeptDay));
+        accounts.update(key, row -> row.filter(hasKeptDay));
     }
 
     private static String day(Instant time) {

@@ -23,7 +23,7 @@ public record ConfirmSite() implements Operation<StandbyTopic, Operation.Done> {
     public Operation.Done run(Call<StandbyTopic> on) {
         OtherSite.requireOperator(on.caller());
         SiteStore here = on.topic().node().here();
-        var _ = here.site().current().require("run this command at the primary", SiteRole.PRIMARY);
+        here.site().current().require("run this command at the primary", SiteRole.PRIMARY);
         here.suspension().end();
         return new Operation.Done();
     }

@@ -38,7 +38,7 @@ public record PromoteSite(
     @Override
     public SiteStatus run(Call<StandbyTopic> on) {
         StandbyCommands standby = on.topic().standby();
-        var _ = StandbyTopic.calling(() -> force ? standby.force(resync) : standby.promote());
+        StandbyTopic.calling(() -> force ? standby.force(resync) : standby.promote());
         return SiteStatus.of(on.topic());
     }
 

@@ -56,7 +56,7 @@ public record RestoreSite(
     public RestoreSite.Progress run(
             Call<StandbyTopic> on, Consumer<RestoreSite.Progress> progress) {
         StandbyNode node = on.topic().node();
-        var _ = node.here().site().current().require("promote it first", SiteRole.PRIMARY);
+        node.here().site().current().require("promote it first", SiteRole.PRIMARY);
         new KeptPast(Instant.MIN, node.now()).require(at);
         return new RestoreWalk(on, at, progress).run();
     }

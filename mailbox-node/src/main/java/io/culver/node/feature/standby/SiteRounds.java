@@ -203,7 +203,7 @@ final class SiteRounds {
                 });
         HostedDomains domains = node.core().domains();
         if (!domains.names("", 1).isEmpty()) {
-            var _ = domains.recount(Optional.empty(), pass::giveWay);
+            domains.recount(Optional.empty(), pass::giveWay);
         }
         if (damaged.get() > 0) {
             pass.nextAfter(Duration.ofDays(1));
@@ -212,6 +212,6 @@ final class SiteRounds {
         Site.Promotion done = site.promotion().orElseThrow().allSkipped();
         UnaryOperator<Site> finish =
                 it -> it.serves() && it.promotion().equals(site.promotion()) ? it.with(done) : it;
-        var _ = node.here().site().update(finish);
+        node.here().site().update(finish);
     }
 }

@@ -1,5 +1,6 @@
 package io.culver.node.feature.standby;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.AccountService;
 import io.culver.mailbox.MailParts;
 import io.culver.mailbox.MailboxService;
@@ -203,7 +204,7 @@ public final class StandbyTopic implements Topic {
         OperationType type = OperationType.of(operation);
         Site site = node.here().site().known();
         if (!site.serves() && !type.description().reads() && !type.description().atStandby()) {
-            var _ = site.require("run '" + type.name() + "' at the primary");
+            site.require("run '" + type.name() + "' at the primary");
         }
         Optional<Instant> end = site.longHistoryEnd(node.now());
         if (operation.deletesForGood() && !caller.isOperator() && end.isPresent()) {
@@ -273,6 +274,7 @@ public final class StandbyTopic implements Topic {
     }
 
     /** Runs a command that calls the other site. */
+    @CanIgnoreReturnValue
     static <T> T calling(Supplier<T> command) {
         try {
             return command.get();

@@ -49,7 +49,7 @@ record FileImport(
                                             scratch.hide(where),
                                             scratch.hide(reason)));
             tally.count(mail);
-            var _ = mail.read(source);
+            mail.read(source);
             mail.report()
                     .renamed()
                     .forEach((folder, name) ->

@@ -204,10 +204,9 @@ public final class Access {
             return either.login();
         }
         List<LoginName> users = new CopyOnWriteArrayList<>();
-        var _ =
-                sessions.list(
-                        new SessionFilter.Named(either.value()),
-                        page -> page.forEach(it -> users.add(it.user())));
+        sessions.list(
+                new SessionFilter.Named(either.value()),
+                page -> page.forEach(it -> users.add(it.user())));
         return users.size() == 1 && has(caller, users.getFirst())
                 ? users.getFirst()
                 : users.isEmpty() ? either.login() : requireAll(caller, either.login());

@@ -189,12 +189,9 @@ public final class Administrators {
 
     /** Changes or deletes the row, unless another administrator has the name by now. */
     void change(Administrator found, Function<Administrator, Optional<Administrator>> change) {
-        var _ =
-                rows.update(
-                        found.name().value(),
-                        row ->
-                                row.flatMap(
-                                        it -> it.id().equals(found.id()) ? change.apply(it) : row));
+        rows.update(
+                found.name().value(),
+                row -> row.flatMap(it -> it.id().equals(found.id()) ? change.apply(it) : row));
     }
 
     /** Leaves no trace of an account. Its administrator keeps the token. */

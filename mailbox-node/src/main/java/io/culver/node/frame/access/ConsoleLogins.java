@@ -116,19 +116,18 @@ public final class ConsoleLogins {
         }
         String id = HexFormat.of().toHexDigits(random.nextLong());
         Token token = Token.random(true, holder + "/" + id, random);
-        var _ =
-                logins.add(
-                        id,
-                        new Login(
-                                token.hash(),
-                                caller.key(),
-                                credential,
-                                began,
-                                clock.instant(),
-                                way,
-                                Optional.empty(),
-                                maker,
-                                basis));
+        logins.add(
+                id,
+                new Login(
+                        token.hash(),
+                        caller.key(),
+                        credential,
+                        began,
+                        clock.instant(),
+                        way,
+                        Optional.empty(),
+                        maker,
+                        basis));
         return token.text();
     }
 
@@ -160,13 +159,10 @@ public final class ConsoleLogins {
         Instant now = clock.instant();
         if (login.used().plus(AccessLimits.TOUCH).isBefore(now)) {
 
-            var _ =
-                    of(holder(token))
-                            .update(
-                                    id(token),
-                                    row ->
-                                            row.map(it ->
-                                                    it.with(it.tokenHash(), now, it.spared())));
+            of(holder(token))
+                    .update(
+                            id(token),
+                            row -> row.map(it -> it.with(it.tokenHash(), now, it.spared())));
         }
         return login;
     }

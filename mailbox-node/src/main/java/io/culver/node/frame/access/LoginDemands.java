@@ -73,13 +73,12 @@ public record LoginDemands(Registry registry, Clock clock) {
 
     private void change(AccountId account, UnaryOperator<Demands> change) {
         Table<Demands> table = table(account);
-        var _ = table.deleteIfDamaged(account.toString());
-        var _ =
-                table.update(
-                        account.toString(),
-                        row ->
-                                Optional.of(change.apply(row.orElse(Demands.NONE)))
-                                        .filter(it -> !it.equals(Demands.NONE)));
+        table.deleteIfDamaged(account.toString());
+        table.update(
+                account.toString(),
+                row ->
+                        Optional.of(change.apply(row.orElse(Demands.NONE)))
+                                .filter(it -> !it.equals(Demands.NONE)));
     }
 
     private Table<Demands> table(AccountId account) {

@@ -44,13 +44,12 @@ public record LoginLinks(Registry registry, Clock clock, RandomGenerator random)
         }
         List<Link> found = new ArrayList<>();
         Table<Link> links = table(token.holder());
-        var _ =
-                links.update(
-                        token.holder(),
-                        row -> {
-                            found.add(requireValid(row, token));
-                            return Optional.empty();
-                        });
+        links.update(
+                token.holder(),
+                row -> {
+                    found.add(requireValid(row, token));
+                    return Optional.empty();
+                });
         // The update is repeated if another change came first; its last attempt deleted the link.
         return found.getLast();
     }

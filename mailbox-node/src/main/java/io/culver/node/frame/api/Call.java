@@ -1,5 +1,6 @@
 package io.culver.node.frame.api;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.mailbox.owner.CallOrigin;
@@ -23,6 +24,7 @@ public record Call<T extends Topic>(
     }
 
     /** Does work whose changes show the caller in the history of their accounts. */
+    @CanIgnoreReturnValue
     public <R> R onBehalf(Supplier<R> work) {
         Optional<String> address = caller.address().map(InetSocketAddress::getHostString);
         return CallOrigin.during(

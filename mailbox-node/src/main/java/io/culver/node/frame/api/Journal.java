@@ -121,7 +121,7 @@ public record Journal(Table<Page> rows, int pages) {
     }
 
     private void change(UnaryOperator<Page> change) {
-        var _ = rows.update(HEAD, head -> Optional.of(change.apply(head.orElse(Page.NONE))));
+        rows.update(HEAD, head -> Optional.of(change.apply(head.orElse(Page.NONE))));
     }
 
     private Page plus(Page head, RawJson entry, List<RawJson> intents, long floor) {
@@ -132,7 +132,7 @@ public record Journal(Table<Page> rows, int pages) {
         var closed = new Page(head.before, head.entries, List.of(), List.of());
         UnaryOperator<Optional<Page>> later =
                 row -> row.filter(it -> it.last() > closed.last()).or(() -> Optional.of(closed));
-        var _ = rows.update(slot(head.before), later);
+        rows.update(slot(head.before), later);
         if (!skips) {
             return new Page(head.last(), List.of(entry), intents, head.gaps);
         }
@@ -200,17 +200,12 @@ public record Journal(Table<Page> rows, int pages) {
         }
         long last = Collections.max(lastExpired.values());
         // The head goes first, as its gap hides the remnants.
-        var _ =
-                rows.update(
-                        HEAD, head -> head.map(it -> blanked(withGapUpTo(last, it), last, type)));
+        rows.update(HEAD, head -> head.map(it -> blanked(withGapUpTo(last, it), last, type)));
         lastExpired.remove(HEAD);
         for (String slot : lastExpired.keySet()) {
-            var _ =
-                    rows.update(
-                            slot,
-                            row ->
-                                    row.filter(it -> it.last() > last)
-                                            .map(it -> blanked(it, last, type)));
+            rows.update(
+                    slot,
+                    row -> row.filter(it -> it.last() > last).map(it -> blanked(it, last, type)));
         }
     }
 

@@ -61,7 +61,7 @@ public final class ListIndex {
         if (peers.hasNodeBefore(since)) {
             isFilled = false;
             if (isMarked()) {
-                var _ = registry.delete(complete);
+                registry.delete(complete);
             }
         } else if (!isFilled && peers.allRun(since) && pass.leads()) {
             filling.accept(pass::giveWay);

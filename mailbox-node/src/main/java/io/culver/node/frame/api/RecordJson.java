@@ -56,7 +56,7 @@ public final class RecordJson {
 
     private static <T> T read(Class<T> type, String text, String name, boolean skipsUnknown) {
         try (JsonParser json = JSON.createParser(text)) {
-            var _ = json.nextToken();
+            json.nextToken();
             T record = new RecordJson(json, skipsUnknown).object(type, name);
             if (json.nextToken() != null) {
                 throw invalid(name, "must be a single object");
@@ -85,7 +85,7 @@ public final class RecordJson {
         List<Field> fields = Field.allOf(type);
         Map<String, List<Object>> given = new HashMap<>();
         for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-            var _ = json.nextToken();
+            json.nextToken();
             field(fields, name, path + "." + name, given);
         }
         for (Field field : fields) {
@@ -117,7 +117,7 @@ public final class RecordJson {
                                             .map(Field::name)
                                             .collect(Collectors.joining(", "))));
         }
-        var _ = json.skipChildren();
+        json.skipChildren();
     }
 
     private List<Object> values(Field field, String path) throws IOException {

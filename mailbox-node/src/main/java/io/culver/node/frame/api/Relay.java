@@ -1,5 +1,6 @@
 package io.culver.node.frame.api;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.Parallel;
@@ -35,6 +36,7 @@ public final class Relay {
      * @param first the progress before the work reports any
      * @param work gets a consumer for its progress, which any thread may call
      */
+    @CanIgnoreReturnValue
     public static <R> R run(R first, Consumer<R> progress, Function<Consumer<R>, R> work) {
         BlockingQueue<Optional<R>> reports = new ArrayBlockingQueue<>(WAITING_REPORTS);
         var isAbandoned = new AtomicBoolean();

@@ -45,7 +45,7 @@ public record SlicedTable<T extends Record>(
 
     public void put(String name, T value) {
         boolean isSliced = unsliced().find(name).isEmpty();
-        var _ = (isSliced ? sliceOf(name) : unsliced()).update(name, _ -> Optional.of(value));
+        (isSliced ? sliceOf(name) : unsliced()).update(name, _ -> Optional.of(value));
     }
 
     public void delete(String name) {

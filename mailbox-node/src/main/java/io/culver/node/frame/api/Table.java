@@ -1,5 +1,6 @@
 package io.culver.node.frame.api;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
@@ -117,6 +118,7 @@ public final class Table<T extends Record> {
     }
 
     /** Returns false, and changes nothing, if a row has this name. */
+    @CanIgnoreReturnValue
     public boolean add(String name, T value) {
         return registry.add(new Registry.Row(section, name, write(name, value)));
     }
@@ -128,10 +130,11 @@ public final class Table<T extends Record> {
 
     /** As {@link #put}, but deletes the row if the value is absent. */
     public void putOrDelete(String name, Optional<T> value) {
-        var _ = update(name, _ -> value);
+        update(name, _ -> value);
     }
 
     /** Returns whether there was a damaged row. */
+    @CanIgnoreReturnValue
     public boolean deleteIfDamaged(String name) {
         return registry.find(section, name)
                 .filter(it -> readIfSound(it).isEmpty())
@@ -140,6 +143,7 @@ public final class Table<T extends Record> {
     }
 
     /** Returns whether there was a damaged row, and this call has replaced it. */
+    @CanIgnoreReturnValue
     public boolean replaceIfDamaged(String name, Supplier<T> value) {
         return registry.find(section, name)
                 .filter(it -> readIfSound(it).isEmpty())
@@ -162,6 +166,7 @@ public final class Table<T extends Record> {
      *
      * @param change is called again if another change came first; may throw to change nothing
      */
+    @CanIgnoreReturnValue
     public Optional<T> update(String name, UnaryOperator<Optional<T>> change) {
         for (int i = 0; i < ATTEMPTS; i++) {
             Optional<Registry.Row> row = registry.find(section, name);

@@ -62,7 +62,7 @@ public final class TrailRows {
                     events.forEach(it -> lines.add(TrailLine.of(it, by, now)));
                     return Optional.of(new Day(lines.all()));
                 };
-        var _ = days(account).update(Long.toString(dayOf(now)), adding);
+        days(account).update(Long.toString(dayOf(now)), adding);
     }
 
     /**
@@ -135,14 +135,12 @@ public final class TrailRows {
         withEarlier.removeIf(guard::keeps);
         for (Registry.Row row : oldDays) {
             pause.run();
-            var _ = registry.delete(row);
+            registry.delete(row);
         }
         for (AccountId account : withEarlier) {
             pause.run();
             if (!earlier(account).deleteIfDamaged(account.toString())) {
-                var _ =
-                        earlier(account)
-                                .update(account.toString(), row -> row.flatMap(this::withoutOld));
+                earlier(account).update(account.toString(), row -> row.flatMap(this::withoutOld));
             }
         }
     }

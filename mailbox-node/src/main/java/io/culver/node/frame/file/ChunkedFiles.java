@@ -226,7 +226,7 @@ public final class ChunkedFiles implements StoredFiles {
     /** The files in a caller's list, by the names of their rows. */
     private Map<String, Row> listed(String owner) {
         Map<String, Row> found = new HashMap<>();
-        var _ = listOf(owner).deleteIfDamaged(OWNED);
+        listOf(owner).deleteIfDamaged(OWNED);
         for (String name : listOf(owner).find(OWNED).map(Owned::files).orElse(List.of())) {
             rows.findIfSound(name)
                     .ifPresentOrElse(
@@ -239,19 +239,17 @@ public final class ChunkedFiles implements StoredFiles {
     /** The operator may have any number of files, and so has no list. */
     private void changeList(String owner, Consumer<Set<String>> change) {
         if (!owner.equals(Caller.OPERATOR.key()) && !owner.startsWith(UPLOADER)) {
-            var _ =
-                    listOf(owner)
-                            .update(
-                                    OWNED,
-                                    row -> {
-                                        Set<String> names =
-                                                new TreeSet<>(
-                                                        row.map(Owned::files).orElse(List.of()));
-                                        change.accept(names);
-                                        return names.isEmpty()
-                                                ? Optional.empty()
-                                                : Optional.of(new Owned(List.copyOf(names)));
-                                    });
+            listOf(owner)
+                    .update(
+                            OWNED,
+                            row -> {
+                                Set<String> names =
+                                        new TreeSet<>(row.map(Owned::files).orElse(List.of()));
+                                change.accept(names);
+                                return names.isEmpty()
+                                        ? Optional.empty()
+                                        : Optional.of(new Owned(List.copyOf(names)));
+                            });
         }
     }
 

@@ -35,7 +35,7 @@ public record UploadedBlobs(ChunkedFiles files, Registry registry, Clock clock) 
         StoredFile file = writer.finish();
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         var upload = new Listed(new FileCipher(file).name(), size, now.plus(FileLimits.AGE));
-        var _ = table(user).update(user.toString(), row -> Optional.of(admit(upload, row, now)));
+        table(user).update(user.toString(), row -> Optional.of(admit(upload, row, now)));
         return file.value();
     }
 

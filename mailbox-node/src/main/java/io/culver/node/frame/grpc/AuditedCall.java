@@ -1,5 +1,6 @@
 package io.culver.node.frame.grpc;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailException;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Caller;
@@ -42,6 +43,7 @@ final class AuditedCall {
     }
 
     /** Runs a step. If it fails, that is the end of the call. */
+    @CanIgnoreReturnValue
     <T> T step(Supplier<T> work) {
         try {
             return work.get();

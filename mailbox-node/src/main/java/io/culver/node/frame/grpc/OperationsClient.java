@@ -1,5 +1,6 @@
 package io.culver.node.frame.grpc;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -85,6 +86,7 @@ public final class OperationsClient {
     }
 
     /** Returns the last result. Long work is awaited, and ends if this call does. */
+    @CanIgnoreReturnValue
     public <R extends Record> R run(Operation<?, R> operation) {
         return RecordJson.readResult(
                 OperationType.resultOf(operation),

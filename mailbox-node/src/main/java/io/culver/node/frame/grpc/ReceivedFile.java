@@ -49,12 +49,11 @@ final class ReceivedFile implements StreamObserver<UploadRequest> {
             return;
         }
         try {
-            var _ =
-                    call.step(() -> {
-                        file = file.or(() -> Optional.of(files.apply(name)));
-                        file.ifPresent(work);
-                        return file;
-                    });
+            call.step(() -> {
+                file = file.or(() -> Optional.of(files.apply(name)));
+                file.ifPresent(work);
+                return file;
+            });
         } catch (RuntimeException e) {
             onError(e);
             throw e;

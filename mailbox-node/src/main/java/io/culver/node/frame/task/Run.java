@@ -120,10 +120,8 @@ final class Run implements Continuation {
         } else if (reason == Stop.CANCELLED) {
             end(TaskState.CANCELLED, Optional.empty());
         } else {
-            var _ = rows.change(entry.number(), ifHeld(TaskRow::released));
-            var _ =
-                    rows.changeQueueOf(
-                            entry.request().account(), it -> it.assign(entry, Optional.empty()));
+            rows.change(entry.number(), ifHeld(TaskRow::released));
+            rows.changeQueueOf(entry.request().account(), it -> it.assign(entry, Optional.empty()));
         }
     }
 
@@ -214,12 +212,10 @@ final class Run implements Continuation {
                     TaskRow.Failure.of(
                             MailError.TOO_BIG,
                             "the work is done, but its result is too large to be kept");
-            var _ =
-                    ends.change(
-                            claimed,
-                            ifHeld(it -> ends.ended(it, TaskState.FAILED, Optional.of(tooBig))));
+            ends.change(
+                    claimed, ifHeld(it -> ends.ended(it, TaskState.FAILED, Optional.of(tooBig))));
         } else {
-            var _ = ends.change(claimed, ifHeld(it -> ends.ended(it, state, failure)));
+            ends.change(claimed, ifHeld(it -> ends.ended(it, state, failure)));
         }
     }
 
@@ -293,7 +289,7 @@ final class Run implements Continuation {
      * committing for others.
      */
     void stop(Stop reason) {
-        var _ = stop.updateAndGet(first -> first == null || reason == Stop.LOST ? reason : first);
+        stop.updateAndGet(first -> first == null || reason == Stop.LOST ? reason : first);
         stopped.countDown();
         calls.close();
     }

@@ -224,7 +224,7 @@ final class TaskArguments {
 
     private static String hash(InputStream octets) {
         try (var in = new DigestInputStream(octets, Sha256.create())) {
-            var _ = in.transferTo(OutputStream.nullOutputStream());
+            in.transferTo(OutputStream.nullOutputStream());
             return Base64.getEncoder()
                     .encodeToString(Arrays.copyOf(in.getMessageDigest().digest(), HASH_OCTETS));
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.culver.node.frame.task;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -54,6 +55,7 @@ final class TaskEnds {
     }
 
     /** Makes a change that may end a task, and returns what the task is afterwards. */
+    @CanIgnoreReturnValue
     Optional<TaskRow> change(TaskRow before, UnaryOperator<TaskRow> change) {
         Map<DirectoryEvent.Change, Consumer<Boolean>> announced =
                 new EnumMap<>(DirectoryEvent.Change.class);
@@ -120,7 +122,7 @@ final class TaskEnds {
     }
 
     void dequeue(Optional<String> account, long number) {
-        var _ = rows.changeQueueOf(account, it -> it.without(number));
+        rows.changeQueueOf(account, it -> it.without(number));
     }
 
     List<StoredFile> uploads(TaskRow row) {

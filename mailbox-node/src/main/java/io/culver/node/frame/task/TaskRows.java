@@ -1,5 +1,6 @@
 package io.culver.node.frame.task;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.model.MailError;
@@ -37,6 +38,7 @@ final class TaskRows {
     }
 
     /** Returns what it is afterwards. */
+    @CanIgnoreReturnValue
     TaskQueue changeQueue(UnaryOperator<TaskQueue> change) {
         return changes.apply(change);
     }
@@ -73,6 +75,7 @@ final class TaskRows {
     }
 
     /** As {@link #changeQueue}. The row of an account exists only while it has tasks. */
+    @CanIgnoreReturnValue
     TaskQueue changeQueueOf(Optional<String> account, UnaryOperator<TaskQueue> change) {
         return account.isEmpty()
                 ? changeQueue(change)
@@ -87,7 +90,7 @@ final class TaskRows {
 
     /** Lets the user start tasks again. Those that waited there can only be cancelled. */
     void deleteQueueIfDamaged(String account) {
-        var _ = ofAccount(account).deleteIfDamaged(QUEUE);
+        ofAccount(account).deleteIfDamaged(QUEUE);
     }
 
     private Table<TaskQueue> ofAccount(String id) {
@@ -124,6 +127,7 @@ final class TaskRows {
     }
 
     /** Changes a task that has not ended, and returns what it is afterwards. */
+    @CanIgnoreReturnValue
     Optional<TaskRow> change(long number, UnaryOperator<TaskRow> change) {
         return table(section(number))
                 .update(
@@ -132,7 +136,7 @@ final class TaskRows {
     }
 
     void deleteIfDamaged(long number) {
-        var _ = table(section(number)).deleteIfDamaged(name(number));
+        table(section(number)).deleteIfDamaged(name(number));
     }
 
     void delete(long number) {

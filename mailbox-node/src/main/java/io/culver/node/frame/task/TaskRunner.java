@@ -90,7 +90,7 @@ final class TaskRunner implements AutoCloseable {
     private void awaitWake(Duration time) {
         try {
             if (woken.tryAcquire(time.toNanos(), TimeUnit.NANOSECONDS)) {
-                var _ = woken.drainPermits();
+                woken.drainPermits();
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // ends the round

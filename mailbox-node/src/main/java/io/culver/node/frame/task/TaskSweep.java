@@ -52,11 +52,8 @@ final class TaskSweep {
                             && section >= TaskRows.section(queue.last() - TaskLimits.KEPT_TASKS);
             if (kept.get() == 0 && !mayBeNew) {
                 boolean isFull = section < TaskRows.section(queue.last());
-                var _ =
-                        rows.changeQueue(it ->
-                                isFull || it.last() == queue.last()
-                                        ? it.withoutSection(section)
-                                        : it);
+                rows.changeQueue(it ->
+                        isFull || it.last() == queue.last() ? it.withoutSection(section) : it);
             }
         }
     }

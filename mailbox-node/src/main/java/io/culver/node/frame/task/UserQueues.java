@@ -67,7 +67,7 @@ final class UserQueues {
     }
 
     private void hold() {
-        var _ = rows.changeQueue(it -> it.withHolder(heartbeats.node()));
+        rows.changeQueue(it -> it.withHolder(heartbeats.node()));
     }
 
     synchronized void add(String account) {
@@ -111,7 +111,7 @@ final class UserQueues {
         if (common.holders().contains(heartbeats.node()) && holding.writeLock().tryLock()) {
             try {
                 if (size() == 0) {
-                    var _ = rows.changeQueue(it -> it.withoutHolders(List.of(heartbeats.node())));
+                    rows.changeQueue(it -> it.withoutHolders(List.of(heartbeats.node())));
                 }
             } finally {
                 holding.writeLock().unlock();
@@ -122,9 +122,8 @@ final class UserQueues {
     /** Lets another node take the accounts at once. To be called when no task runs any more. */
     void leave() {
         if (size() > 0) {
-            var _ =
-                    rows.changeQueue(it ->
-                            it.withoutHolders(List.of(heartbeats.node())).withHolder(STOPPED));
+            rows.changeQueue(
+                    it -> it.withoutHolders(List.of(heartbeats.node())).withHolder(STOPPED));
         }
     }
 }

@@ -58,20 +58,15 @@ class FiguresTest {
 
     private static void store(TestNode node, AccountId account, Origin origin) {
         var attempt = Attempt.first(new OpId(UUID.randomUUID()));
-        var _ =
-                CallOrigin.during(
-                        origin,
-                        () -> {
-                            var upload =
-                                    node.core()
-                                            .mail()
-                                            .appends()
-                                            .begin(account, attempt, MailboxName.INBOX);
-                            upload.start(
-                                    new DataSize(MESSAGE.length), Flags.NONE, Optional.empty());
-                            upload.write(ByteBuffer.wrap(MESSAGE));
-                            return upload.commit();
-                        });
+        CallOrigin.during(
+                origin,
+                () -> {
+                    var upload =
+                            node.core().mail().appends().begin(account, attempt, MailboxName.INBOX);
+                    upload.start(new DataSize(MESSAGE.length), Flags.NONE, Optional.empty());
+                    upload.write(ByteBuffer.wrap(MESSAGE));
+                    return upload.commit();
+                });
     }
 
     private static void report(TestNode node) {
@@ -204,7 +199,7 @@ class FiguresTest {
                     new AccountTotals(
                             store.accounts().directory(), node.core().mail().owners(), registry);
             for (int i = 0; i < FigureLimits.COUNTED_AT_ONCE; i++) {
-                var _ = node.accounts().findOrAdd(new LoginName("user" + i));
+                node.accounts().findOrAdd(new LoginName("user" + i));
             }
             assertEquals(Optional.of(200L), newestFirst(node).getFirst().accounts());
             store(node, node.accounts().find(node.add("ada")), MTA);
@@ -232,7 +227,7 @@ class FiguresTest {
                                     PasswordHash.NONE)));
             assertEquals(List.of(sharp), totals.twins());
             for (int i = 0; i < FigureLimits.COUNTED_AT_ONCE; i++) {
-                var _ = node.accounts().findOrAdd(new LoginName("user" + i));
+                node.accounts().findOrAdd(new LoginName("user" + i));
             }
             DirectorySlice.ALL.forEach(it -> totals.count(it, () -> {}));
             assertEquals(List.of(sharp), totals.twins());

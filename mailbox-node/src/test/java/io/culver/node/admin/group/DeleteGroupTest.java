@@ -41,7 +41,7 @@ class DeleteGroupTest {
                             new Grantee("$board"),
                             new RightLetters("lr"),
                             Optional.empty());
-            var _ = node.node.dispatcher().run(share, Caller.OPERATOR);
+            node.node.dispatcher().run(share, Caller.OPERATOR);
             Runnable delete =
                     () -> node.node.dispatcher().run(new DeleteGroup(group), Caller.OPERATOR);
 

@@ -52,7 +52,7 @@ final class RecordedAccount {
                         .withLog(Log::new)
                         .withSnapshots(it -> new StoredObjects(it, delay));
         try (AccountOwners node = rig.node()) {
-            var _ = rig.create(node.owner(OwnerRig.ACCOUNT), "a");
+            rig.create(node.owner(OwnerRig.ACCOUNT), "a");
         }
     }
 
@@ -60,7 +60,7 @@ final class RecordedAccount {
     void work(int appends) {
         try (AccountOwners node = rig.node()) {
             for (int i = 0; i < appends; i++) {
-                var _ = rig.append(node.owner(OwnerRig.ACCOUNT), "a", 1);
+                rig.append(node.owner(OwnerRig.ACCOUNT), "a", 1);
             }
         }
     }

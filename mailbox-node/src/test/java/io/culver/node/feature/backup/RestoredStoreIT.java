@@ -105,11 +105,10 @@ class RestoredStoreIT {
     void addAccount() {
         store.accountLog().create(account);
         try (AccountOwners node = node()) {
-            var _ =
-                    node.owner(account)
-                            .execute(
-                                    new OpId(UUID.randomUUID()),
-                                    new Request.CreateMailbox(INBOX, Optional.empty()));
+            node.owner(account)
+                    .execute(
+                            new OpId(UUID.randomUUID()),
+                            new Request.CreateMailbox(INBOX, Optional.empty()));
         }
         assertTrue(directory.add(entry));
     }

@@ -30,7 +30,7 @@ class DeletedAccountsTest extends MovingNode {
         String old = Base64.getEncoder().encodeToString(new byte[32]);
         String next = "B" + old.substring(1);
         node = node(SealingKeys.parse(List.of(old), random), first);
-        var _ = add(255, 100);
+        add(255, 100);
         pass(9);
         assertEquals(255, moved());
         var entry = new DirectoryEntry(new LoginName("ada"), ACCOUNT, new PasswordHash("$x$"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
@@ -29,6 +30,7 @@ class EarlyMovesTest extends MovingNode {
     }
 
     /** Stores a message as a node with a bucket does. */
+    @CanIgnoreReturnValue
     private EmailId deliver(int size) {
         var notes = new LargeMail(node);
         EmailId email =
@@ -60,7 +62,7 @@ class EarlyMovesTest extends MovingNode {
     void smallMailBringsNoVisit() {
         pass(2);
         Schedule before = node.records().schedule(ACCOUNT);
-        var _ = deliver(100_000);
+        deliver(100_000);
         pass(3);
         assertEquals(before, node.records().schedule(ACCOUNT));
     }
@@ -72,7 +74,7 @@ class EarlyMovesTest extends MovingNode {
         mail.afterAges =
                 () -> {
                     mail.afterAges = () -> {};
-                    var _ = deliver(LARGE);
+                    deliver(LARGE);
                 };
         pass(3);
         assertEquals(1, moved());
@@ -81,7 +83,7 @@ class EarlyMovesTest extends MovingNode {
     @Test
     void mailOfANodeThatDiedMovesAtTheWeeklyVisit() {
         pass(2);
-        var _ = add(1, LARGE);
+        add(1, LARGE);
         pass(9);
         assertEquals(1, moved());
     }

@@ -1,5 +1,6 @@
 package io.culver.node.feature.bucket;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.Octets;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
@@ -17,6 +18,7 @@ public record FakeBucket(String name, FakeObjects objects) implements Bucket {
         T send() throws FakeObjects.Refusal;
     }
 
+    @CanIgnoreReturnValue
     private <T> T call(Request<T> request) {
         try {
             return request.send();
@@ -29,11 +31,10 @@ public record FakeBucket(String name, FakeObjects objects) implements Bucket {
     public void put(String object, List<Octets> pieces) {
         ByteBuffer all = ByteBuffer.allocate(pieces.stream().mapToInt(Octets::size).sum());
         pieces.forEach(it -> all.put(it.shared()));
-        var _ =
-                call(() -> {
-                    objects.put(object, Octets.wrap(all.array()));
-                    return true;
-                });
+        call(() -> {
+            objects.put(object, Octets.wrap(all.array()));
+            return true;
+        });
     }
 
     @Override
@@ -50,11 +51,10 @@ public record FakeBucket(String name, FakeObjects objects) implements Bucket {
 
     @Override
     public void delete(String object) {
-        var _ =
-                call(() -> {
-                    objects.delete(object);
-                    return true;
-                });
+        call(() -> {
+            objects.delete(object);
+            return true;
+        });
     }
 
     @Override

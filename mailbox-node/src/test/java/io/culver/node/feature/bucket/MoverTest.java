@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 class MoverTest extends MovingNode {
     @Test
     void aCompletePartitionMovesAfterAWeekAndTheRestAfterFour() {
-        var _ = add(300, 100);
+        add(300, 100);
         pass(6);
         assertEquals(List.of(), parcels(first));
         pass(3);
@@ -67,7 +67,7 @@ class MoverTest extends MovingNode {
     @Test
     void aMessageADayIsNoObjectADay() {
         for (int day = 0; day < 100; day++) {
-            var _ = add(1, 100);
+            add(1, 100);
             pass(1);
         }
         assertEquals(4, parcels(first).size());
@@ -142,23 +142,21 @@ class MoverTest extends MovingNode {
                         0,
                         0,
                         Collections.nCopies(ObjectLimits.LABEL_CHUNKS, 1));
-        var _ =
-                node.records()
-                        .changeLabel(
-                                ACCOUNT,
-                                0,
-                                _ ->
-                                        new Label(
-                                                List.of(
-                                                        new Parcel(
-                                                                UUID.randomUUID(),
-                                                                Parcel.Stage.WRITTEN,
-                                                                clock.instant()
-                                                                        .plus(DAY.multipliedBy(99)),
-                                                                1,
-                                                                0,
-                                                                List.of(huge))),
-                                                Instant.EPOCH));
+        node.records()
+                .changeLabel(
+                        ACCOUNT,
+                        0,
+                        _ ->
+                                new Label(
+                                        List.of(
+                                                new Parcel(
+                                                        UUID.randomUUID(),
+                                                        Parcel.Stage.WRITTEN,
+                                                        clock.instant().plus(DAY.multipliedBy(99)),
+                                                        1,
+                                                        0,
+                                                        List.of(huge))),
+                                        Instant.EPOCH));
         assertTrue(pass(8) >= 254);
         assertEquals(List.of(), parcels(first));
     }

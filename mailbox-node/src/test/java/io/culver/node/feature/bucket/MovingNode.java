@@ -4,6 +4,7 @@ import static io.culver.node.feature.bucket.ModelMail.ACCOUNT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.store.BlobStore;
@@ -76,6 +77,7 @@ abstract class MovingNode {
         store.accountLog().create(ACCOUNT);
     }
 
+    @CanIgnoreReturnValue
     List<EmailId> add(int count, int size) {
         return IntStream.range(0, count)
                 .mapToObj(_ -> {

@@ -279,11 +279,9 @@ final class ObjectSimulation {
                         .filter(it -> it.direction() != Installation.Direction.TO_BUCKETS)
                         .isPresent()
                 && (!isStorm || random.nextInt(4) == 0)) {
-            var _ =
-                    node.environment
-                            .records()
-                            .changeInstallation(
-                                    it -> it.withDirection(Installation.Direction.TO_BUCKETS));
+            node.environment
+                    .records()
+                    .changeInstallation(it -> it.withDirection(Installation.Direction.TO_BUCKETS));
         } else if (isStorm && returns && random.nextInt(6) == 0) {
             bringBack(node);
         } else if (isStorm && installation.isPresent() && random.nextInt(15) == 0) {

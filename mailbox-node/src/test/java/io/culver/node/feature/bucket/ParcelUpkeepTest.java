@@ -71,7 +71,7 @@ class ParcelUpkeepTest extends MovingNode {
 
     @Test
     void aSecondBucketGetsAllAndReplacesWhatTheFirstDamages() {
-        var _ = add(255, 100);
+        add(255, 100);
         pass(9);
         node = node(SealingKeys.none(), first, second);
         pass(9);
@@ -115,7 +115,7 @@ class ParcelUpkeepTest extends MovingNode {
 
     @Test
     void theObjectsOfARemovedAccountStayForBackupsAndThoseOfOthersForEver() {
-        var _ = add(255, 100);
+        add(255, 100);
         pass(9);
         String foreign = ObjectName.prefix(ACCOUNT) + "notes.txt";
         first.place(Map.of(foreign, Octets.EMPTY));

@@ -85,7 +85,7 @@ class SlimmingTest extends MovingNode {
         EmailId email = moveOne();
         parcels(first).forEach(it -> first.place(Map.of(it, Octets.wrap(new byte[1_000]))));
         mail.maySlim = () -> true;
-        var _ = node.records().changeInstallation(it -> it.withDeletedRows(true));
+        node.records().changeInstallation(it -> it.withDeletedRows(true));
         var _ = pass(7);
         assertFalse(isSlim(email));
     }

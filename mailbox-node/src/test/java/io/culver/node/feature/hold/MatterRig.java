@@ -309,12 +309,11 @@ abstract class MatterRig {
     }
 
     void execute(AccountId account, Request request) {
-        var _ =
-                node.core()
-                        .mail()
-                        .owners()
-                        .owner(account)
-                        .execute(Attempt.first(new OpId(UUID.randomUUID())), request);
+        node.core()
+                .mail()
+                .owners()
+                .owner(account)
+                .execute(Attempt.first(new OpId(UUID.randomUUID())), request);
     }
 
     void receiveAndDelete(AccountId account, int octets) {
@@ -328,7 +327,7 @@ abstract class MatterRig {
         upload.start(new DataSize(octets), Flags.NONE, Optional.empty());
         upload.write(
                 StandardCharsets.UTF_8.encode("A: b\r\n\r\n" + "x".repeat(octets - 10) + "\r\n"));
-        var _ = upload.commit();
+        upload.commit();
         execute(account, new Request.DeleteMailbox(mailbox));
     }
 

@@ -186,7 +186,7 @@ final class PastRig {
         }
 
         void execute(Request request) {
-            var _ = CallOrigin.during(origin, () -> owner().execute(rig.newOp(), request));
+            CallOrigin.during(origin, () -> owner().execute(rig.newOp(), request));
             clock.advance(Duration.ofSeconds(1));
         }
 

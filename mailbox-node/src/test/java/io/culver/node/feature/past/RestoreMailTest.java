@@ -190,7 +190,7 @@ class RestoreMailTest {
 
     private void mark(Actor user, MailboxId mailbox, UidSet uids) {
         var request = new Request.StoreFlags(mailbox, uids, Story.add("\\Seen"));
-        var _ = owner().execute(Attempt.first(rig.newOp()), user, request);
+        owner().execute(Attempt.first(rig.newOp()), user, request);
     }
 
     private static UidSet seen(MailboxState mailbox) {
@@ -329,7 +329,7 @@ class RestoreMailTest {
     private void sweepDaily(int days) {
         for (int i = 0; i < days; i++) {
             clock.advance(Duration.ofDays(1));
-            var _ = node.retention().sweep(OwnerRig.ACCOUNT);
+            node.retention().sweep(OwnerRig.ACCOUNT);
         }
     }
 

@@ -4,6 +4,7 @@ import static io.culver.node.feature.past.PastRig.ACCOUNT;
 import static io.culver.node.feature.past.PastRig.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.CallOrigin;
@@ -84,6 +85,7 @@ class TimelineTest {
         return all().get(index).range();
     }
 
+    @CanIgnoreReturnValue
     private Recovered undo(RowName row, RecoveryRun run, long... chosen) {
         Reading reading = timelines.of(ACCOUNT);
         var emails =
@@ -97,7 +99,7 @@ class TimelineTest {
     /** Returns the row of the result. */
     private RowRange undo(RowName row, long... chosen) {
         long before = past.owner().current().seq().value();
-        var _ = undo(row, RecoveryRun.QUIET, chosen);
+        undo(row, RecoveryRun.QUIET, chosen);
         return new RowRange(before + 1, past.owner().current().seq().value(), "");
     }
 
@@ -229,7 +231,7 @@ class TimelineTest {
         undo(byRow ? all().getFirst().result().orElseThrow().range() : result);
         assertEquals(after, past.view());
         RowRange again = row(1);
-        var _ = undo(again, PastRig.overtakenBy(() -> undo(again)));
+        undo(again, PastRig.overtakenBy(() -> undo(again)));
         assertEquals(before, past.view());
     }
 

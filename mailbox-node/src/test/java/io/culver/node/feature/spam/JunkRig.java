@@ -191,7 +191,7 @@ public final class JunkRig implements AutoCloseable {
                         Optional.of(InternalDate.of(Instant.EPOCH)));
                 upload.write(ByteBuffer.wrap(message));
             }
-            var _ = upload.commit();
+            upload.commit();
         }
 
         public MailboxState mailbox(String name) {
@@ -233,7 +233,7 @@ public final class JunkRig implements AutoCloseable {
         }
 
         public void execute(Request request) {
-            var _ = owners.owner(account).execute(newOp(), request);
+            owners.owner(account).execute(newOp(), request);
         }
 
         private OpId newOp() {

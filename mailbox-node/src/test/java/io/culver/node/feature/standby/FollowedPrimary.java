@@ -2,6 +2,7 @@ package io.culver.node.feature.standby;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.AccountId;
 import io.culver.node.feature.standby.store.LeftOut;
 import io.culver.testkit.ManualClock;
@@ -26,6 +27,7 @@ abstract class FollowedPrimary {
         return new AccountId(new UUID(1, number));
     }
 
+    @CanIgnoreReturnValue
     List<AccountId> pair(int count) {
         advance(Duration.ofDays(300));
         for (int i = 0; i < count; i++) {

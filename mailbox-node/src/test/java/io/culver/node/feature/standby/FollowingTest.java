@@ -191,7 +191,7 @@ class FollowingTest extends FollowedPrimary {
 
     @Test
     void anAccountIsLoadedOnlyForItsCheckpoints() {
-        var _ = pair(1);
+        pair(1);
         long before = loads();
         for (int i = 0; i < 5; i++) {
             standby.node.owners().evictAll();
@@ -226,7 +226,7 @@ class FollowingTest extends FollowedPrimary {
     @ParameterizedTest
     @ValueSource(ints = {20, -20})
     void statesTheEarlierOfBothClocks(int minutesFast) {
-        var _ = pair(1);
+        pair(1);
         clock.advance(Duration.ofMinutes(minutesFast));
         standby.pass();
         assertEquals(minutesFast > 0 ? primaryClock.instant() : clock.instant(), complete());
@@ -254,12 +254,12 @@ class FollowingTest extends FollowedPrimary {
 
     private void leaveOut(RecordKey key) {
         var row = LeftOut.of(key, Optional.empty(), LeftOut.Cause.FAILED, "", Optional.empty());
-        var _ = standby.here.rows().updateLeftOut(key, _ -> Optional.of(row));
+        standby.here.rows().updateLeftOut(key, _ -> Optional.of(row));
     }
 
     @Test
     void followsTheOthersWhileAPartLeavesOutTooMuch() {
-        var _ = pair(2);
+        pair(2);
         Instant before = complete();
         overflowWithAda();
         primary.deliver(BOB, "second");
@@ -271,7 +271,7 @@ class FollowingTest extends FollowedPrimary {
 
     @Test
     void reinitFindsWhatIsNotLeftOutAndResumes() {
-        var _ = pair(2);
+        pair(2);
         overflowWithAda();
         var walk =
                 new ReinitWalk(
@@ -296,7 +296,7 @@ class FollowingTest extends FollowedPrimary {
     @Test
     @Tag("slow")
     void anInterruptedReinitHasStoredItsPosition() {
-        var _ = pair(0);
+        pair(0);
         for (int i = 0; i < 1_000; i++) {
             var entry = new DirectoryEntry(new LoginName("user" + i), id(i), PasswordHash.NONE);
             assertTrue(standby.raw.accounts().directory().add(entry));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.owner.ShippedLog;
@@ -115,12 +116,14 @@ final class HoldDesk implements AutoCloseable {
         node.add(HoldTopic.COMMANDS, holds);
     }
 
+    @CanIgnoreReturnValue
     <R extends Record> R run(Operation<?, R> operation, Caller caller) {
         var _ = node.sites().node().here().site().current();
         return node.dispatcher().run(operation, caller);
     }
 
     /** Returns the warnings. */
+    @CanIgnoreReturnValue
     List<String> hold(String name) {
         return run(AddHold.of(name, new LoginName(name)), Caller.OPERATOR).warnings();
     }
@@ -130,7 +133,7 @@ final class HoldDesk implements AutoCloseable {
     }
 
     void deleteNow(String name) {
-        var _ = run(new DeleteAccount(new LoginName(name), true), Caller.OPERATOR);
+        run(new DeleteAccount(new LoginName(name), true), Caller.OPERATOR);
     }
 
     Set<String> export(String name) {
@@ -182,9 +185,9 @@ final class HoldDesk implements AutoCloseable {
         assertThrows(MailException.class, alone, "invariant 6: repeated");
         var second = new LoginName("second");
         Secret token = run(officer(second), Caller.OPERATOR).token();
-        var _ = run(approval, node.access().callers().byToken(TextForms.format(token)));
+        run(approval, node.access().callers().byToken(TextForms.format(token)));
         R result = run(operation, Caller.OPERATOR);
-        var _ = run(new RemoveAdministrator(second, false), Caller.OPERATOR);
+        run(new RemoveAdministrator(second, false), Caller.OPERATOR);
         return result;
     }
 
@@ -208,12 +211,10 @@ final class HoldDesk implements AutoCloseable {
                         name.isEmpty(),
                         Optional.of(folder.toString()).filter(_ -> keeps),
                         !keeps);
-        var _ =
-                command.run(
-                        site.node,
-                        new ReinitWalk(
-                                site.node, WalkTopic.of(site.core, Optional.empty()).accounts()),
-                        _ -> {});
+        command.run(
+                site.node,
+                new ReinitWalk(site.node, WalkTopic.of(site.core, Optional.empty()).accounts()),
+                _ -> {});
     }
 
     /** What the rounds of holds do. The ids of the tests' accounts are all in the first slice. */
@@ -235,11 +236,10 @@ final class HoldDesk implements AutoCloseable {
         }
         ShippedLog log = site.node.owners().shipped(account);
         Roaring64Bitmap named = NewContents.of(log.oldest());
-        var _ =
-                log.replay((_, _, entry) -> {
-                    entry.change().contents().forEach(it -> named.addLong(it.email().value()));
-                    return true;
-                });
+        log.replay((_, _, entry) -> {
+            entry.change().contents().forEach(it -> named.addLong(it.email().value()));
+            return true;
+        });
         named.stream()
                 .mapToObj(EmailId::new)
                 .filter(it -> !site.raw.messages().get(account, List.of(it)).found().isEmpty())

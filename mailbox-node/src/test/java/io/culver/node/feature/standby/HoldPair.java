@@ -2,6 +2,7 @@ package io.culver.node.feature.standby;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.node.feature.standby.link.RecordKey;
@@ -74,7 +75,7 @@ final class HoldPair implements AutoCloseable {
     /** Afterwards, {@link #standby} is the former primary, and does not follow. */
     void force() {
         standby.site.asStandby.setPaused(true);
-        var _ = standby.site.asStandby.force(false);
+        standby.site.asStandby.force(false);
         standby.site.here.suspension().end();
         swap();
     }
@@ -82,7 +83,7 @@ final class HoldPair implements AutoCloseable {
     void switchOver() {
         settle();
         primary.site.asPrimary.demote(() -> {});
-        var _ = standby.site.asStandby.promote();
+        standby.site.asStandby.promote();
         swap();
         join();
     }
@@ -94,7 +95,7 @@ final class HoldPair implements AutoCloseable {
     }
 
     void giveUp() {
-        var _ = primary.run(new GiveUpRescue(Optional.empty(), true), HoldDesk.ADMINISTRATOR);
+        primary.run(new GiveUpRescue(Optional.empty(), true), HoldDesk.ADMINISTRATOR);
         var _ = primary.site.here.formers().all();
     }
 
@@ -122,6 +123,7 @@ final class HoldPair implements AutoCloseable {
     }
 
     /** Deletes the primary's row without a release, and returns it. */
+    @CanIgnoreReturnValue
     Registry.Row dropHold(AccountId account) {
         Registry registry = primary.site.here.guardedAccounts().registry();
         RecordKey key = HoldRows.keyOf(account);

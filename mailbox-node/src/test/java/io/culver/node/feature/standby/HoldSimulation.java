@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.Store;
@@ -106,6 +107,7 @@ final class HoldSimulation {
     }
 
     /** Returns the steps, or fails with the invariant that does not hold. */
+    @CanIgnoreReturnValue
     static List<Step> run(long seed, HoldMutant mutant, Path folder) throws IOException {
         var held = new HoldSimulation(seed, mutant, true, folder);
         try {

@@ -43,7 +43,7 @@ class HoldSimulationTest {
 
     private void runFixedSeeds(HoldMutant mutant) throws IOException {
         for (long seed = 1; seed <= 30; seed++) {
-            var _ = HoldSimulation.run(seed, mutant, folder);
+            HoldSimulation.run(seed, mutant, folder);
         }
     }
 }

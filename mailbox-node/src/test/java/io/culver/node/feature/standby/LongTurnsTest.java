@@ -53,7 +53,7 @@ class LongTurnsTest extends FollowedPrimary {
 
     @Test
     void aLargeAccountHoldsUpNoOther() {
-        var _ = pair(2);
+        pair(2);
         Instant before = complete();
         primary.deliver(ADA, text(SiteLimits.BROUGHT_CONTENTS));
         var released = new CompletableFuture<Boolean>();
@@ -77,7 +77,7 @@ class LongTurnsTest extends FollowedPrimary {
     /** Each commit takes longer than a turn, and ends once the pass has seen that. */
     @Test
     void aSlowStoreLeavesNoAccountOutForGood() {
-        var _ = pair(1);
+        pair(1);
         primary.deliver(ADA, text(SiteLimits.BROUGHT_CONTENTS));
         var released = new CompletableFuture<Boolean>();
         passWithHangingContents(1, released).join();
@@ -112,7 +112,7 @@ class LongTurnsTest extends FollowedPrimary {
 
     @Test
     void anAccountThatIsLeftOutHoldsUpNoPassWithMoreLargeMail() {
-        var _ = pair(1);
+        pair(1);
         var row =
                 LeftOut.of(
                         RecordKey.of(ADA),
@@ -120,7 +120,7 @@ class LongTurnsTest extends FollowedPrimary {
                         LeftOut.Cause.UNFINISHED,
                         "",
                         Optional.of(complete()));
-        var _ = standby.here.rows().updateLeftOut(row.key(), _ -> Optional.of(row));
+        standby.here.rows().updateLeftOut(row.key(), _ -> Optional.of(row));
         primary.deliver(ADA, text(SiteLimits.BROUGHT_CONTENTS));
         var released = new CompletableFuture<Boolean>();
         CompletableFuture<Void> pass = passWithHangingContents(1, released);

@@ -60,9 +60,8 @@ final class PausedCommit {
                 });
         Thread.startVirtualThread(() -> {
             try {
-                var _ =
-                        owners.owner(account)
-                                .execute(new OpId(UUID.randomUUID()), new Request.Subscribe(name));
+                owners.owner(account)
+                        .execute(new OpId(UUID.randomUUID()), new Request.Subscribe(name));
                 isAcknowledged.complete(true);
             } catch (MailException _) {
                 isAcknowledged.complete(false);

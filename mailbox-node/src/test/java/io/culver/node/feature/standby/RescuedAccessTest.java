@@ -223,7 +223,7 @@ class RescuedAccessTest extends Takeover {
     @Test
     void revokesNothingByAnOlderBackupOfTheFormerPrimary() {
         loseRevocations();
-        var _ = old.here.rows().updateStandbyReport(_ -> SiteRows.StandbyReport.NONE);
+        old.here.rows().updateStandbyReport(_ -> SiteRows.StandbyReport.NONE);
         assertEquals(1, rescue());
         assertAccess(true);
         assertTrue(

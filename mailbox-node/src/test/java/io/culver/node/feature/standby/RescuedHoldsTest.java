@@ -67,7 +67,7 @@ class RescuedHoldsTest {
 
     @Test
     void bringsAHoldWithItsActionsOnceAndKeepsALaterRelease() {
-        var _ = pair.primary.hold("ada");
+        pair.primary.hold("ada");
         primary().deliver(ADA, "lost");
         primary().expunge(ADA, _ -> true);
         pair.force();
@@ -90,7 +90,7 @@ class RescuedHoldsTest {
     void bringsAnErasedAccountThatOnlyTheLostPrimaryHad() {
         primary().add(BOB, "bob");
         primary().deliver(BOB, "lost");
-        var _ = pair.primary.hold("bob");
+        pair.primary.hold("bob");
         pair.primary.deleteNow("bob");
         pair.force();
         rescueSilently();
@@ -107,7 +107,7 @@ class RescuedHoldsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void bringsBackWhatWasErasedHereWithoutTheHold(boolean isRemoved) {
-        var _ = pair.primary.hold("ada");
+        pair.primary.hold("ada");
         pair.force();
         pair.primary.deleteNow("ada");
         if (isRemoved) {
@@ -121,7 +121,7 @@ class RescuedHoldsTest {
 
     @Test
     void packsTheForkOfAnErasedAccount() {
-        var _ = pair.primary.hold("ada");
+        pair.primary.hold("ada");
         primary().deliver(ADA, "only there");
         primary().expunge(ADA, _ -> true);
         pair.primary.deleteNow("ada");
@@ -139,7 +139,7 @@ class RescuedHoldsTest {
 
     @Test
     void aDamagedHoldKeepsTheAccountHereToo() {
-        var _ = pair.primary.hold("ada");
+        pair.primary.hold("ada");
         Registry.Row row = pair.dropHold(ADA);
         assertTrue(
                 primary()
@@ -156,7 +156,7 @@ class RescuedHoldsTest {
 
     @Test
     void aSiteThatWasGivenUpKeepsItsForkAndCannotFollow() {
-        var _ = pair.primary.hold("ada");
+        pair.primary.hold("ada");
         primary().deliver(ADA, "lost");
         primary().expunge(ADA, _ -> true);
         pair.force();
@@ -170,8 +170,8 @@ class RescuedHoldsTest {
     @Test
     void anExportSaysThatTheLostPrimaryMayHaveMore() {
         primary().add(BOB, "bob");
-        var _ = pair.primary.hold("ada");
-        var _ = pair.primary.hold("bob");
+        pair.primary.hold("ada");
+        pair.primary.hold("bob");
         pair.standby.site.asStandby.setPaused(false);
         pair.settle();
         assertTrue(pair.primary.exported("ada").complete());

@@ -265,13 +265,13 @@ final class RoleSimulation {
     }
 
     private static void exchange(Place at) {
-        var _ = at.role().require("it does not follow", SiteRole.STANDBY);
+        at.role().require("it does not follow", SiteRole.STANDBY);
         at.formers().exchange();
     }
 
     /** Stores what a whole pass would. */
     private void pass(Place standby) {
-        var _ = standby.role().require("it does not follow", SiteRole.STANDBY);
+        standby.role().require("it does not follow", SiteRole.STANDBY);
         Primary.State state = standby.site.node.primary().steer(Primary.Action.STATE, "");
         Place primary = standby.followed.orElseThrow();
         standby.mail.addAll(primary.mail);
@@ -280,20 +280,15 @@ final class RoleSimulation {
                 Collections.nCopies(
                         SiteLimits.PARTS,
                         new Completeness.Part(now, List.of(), state.demotion(), 0));
-        var _ =
-                standby.site
-                        .here
-                        .rows()
-                        .advance(it ->
-                                new Completeness(
-                                        it.epoch(), parts, it.cursors(), Optional.empty()));
-        var _ =
-                primary.site
-                        .here
-                        .rows()
-                        .updateStandbyReport(it ->
-                                new SiteRows.StandbyReport(
-                                        it.passes(), clock.instant(), now, 0, true));
+        standby.site
+                .here
+                .rows()
+                .advance(it -> new Completeness(it.epoch(), parts, it.cursors(), Optional.empty()));
+        primary.site
+                .here
+                .rows()
+                .updateStandbyReport(it ->
+                        new SiteRows.StandbyReport(it.passes(), clock.instant(), now, 0, true));
     }
 
     private void switchTo(Place standby) {
@@ -301,7 +296,7 @@ final class RoleSimulation {
         Place primary = standby.followed.orElseThrow();
         primary.site.asPrimary.demote(() -> {});
         pass(standby);
-        var _ = standby.site.asStandby.promote();
+        standby.site.asStandby.promote();
         standby.owed.addAll(primary.owed);
     }
 
@@ -310,7 +305,7 @@ final class RoleSimulation {
         if (isStandby) {
             at.site.asStandby.setPaused(true);
         }
-        var _ = at.site.asStandby.force(false);
+        at.site.asStandby.force(false);
         if (isStandby) {
             at.owed.addAll(at.followed.orElseThrow().mail);
         }

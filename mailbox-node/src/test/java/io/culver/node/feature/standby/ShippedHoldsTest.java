@@ -130,7 +130,7 @@ class ShippedHoldsTest {
 
     @Test
     void aLateStandbyCopiesAnErasedAccountThatNobodyElseFinds() {
-        var _ = pair.primary.hold("ada");
+        pair.primary.hold("ada");
         pair.primary.deleteNow("ada");
         pair.jump(1_000);
         pair.join();
@@ -182,7 +182,7 @@ class ShippedHoldsTest {
         joinAndHold();
         pair.count(31);
         pair.jump(100);
-        var _ = pair.dropHold(ADA);
+        pair.dropHold(ADA);
         pair.count(10);
         pair.force();
         pair.giveUp();
@@ -196,7 +196,7 @@ class ShippedHoldsTest {
     @Test
     void aDamagedCountBeginsAgain() {
         joinAndHold();
-        var _ = pair.dropHold(ADA);
+        pair.dropHold(ADA);
         pair.count(29);
         Registry rows = standby().raw.accounts().registry();
         assertTrue(
@@ -249,7 +249,7 @@ class ShippedHoldsTest {
         pair.settle();
         primary().node.owners().retention().dropPast(ADA);
         pair.standby.reinit(Optional.of("ada"), false);
-        var _ = pair.primary.hold("ada");
+        pair.primary.hold("ada");
         pair.settle();
         assertEquals(Set.of("first"), pair.standby.stored(ADA));
         assertEquals(List.of(), pair.leftOut());
@@ -268,7 +268,7 @@ class ShippedHoldsTest {
         var _ =
                 new DeleteContents(primary().raw.messages(), primary().raw.blobs())
                         .delete(BOB, swept);
-        var _ = pair.primary.hold("bob");
+        pair.primary.hold("bob");
         pair.join();
         pair.settle();
         assertEquals(List.of(), pair.leftOut());
@@ -280,9 +280,9 @@ class ShippedHoldsTest {
     @Proof
     @Timeout(600)
     void copiesAndFollowsTwoThousandArchivesBeforeItHasTheRow() {
-        var _ = pair.primary.hold("ada");
+        pair.primary.hold("ada");
         for (int i = 0; i < 2_000; i++) {
-            var _ = primary().core.mail().lives().begin(ADA, Optional.empty());
+            primary().core.mail().lives().begin(ADA, Optional.empty());
         }
         pair.jump(1_000);
         withholdRows();

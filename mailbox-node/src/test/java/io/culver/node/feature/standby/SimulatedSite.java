@@ -293,7 +293,7 @@ final class SimulatedSite implements AutoCloseable {
     }
 
     void execute(AccountId account, Request request) {
-        var _ = node.owners().owner(account).execute(new OpId(node.newId()), request);
+        node.owners().owner(account).execute(new OpId(node.newId()), request);
     }
 
     Groups groups() {
@@ -353,7 +353,7 @@ final class SimulatedSite implements AutoCloseable {
                         .begin(account, Attempt.first(new OpId(node.newId())), mailbox);
         upload.start(new DataSize(octets.length), Flags.NONE, Optional.empty());
         upload.write(ByteBuffer.wrap(octets));
-        var _ = upload.commit();
+        upload.commit();
     }
 
     AccountState state(AccountId account) {

@@ -73,13 +73,13 @@ class SiteCommandsTest {
 
     private static void force(SimulatedSite standby, boolean renews) {
         standby.onLink = CUT;
-        var _ = standby.asStandby.force(renews);
+        standby.asStandby.force(renews);
         standby.onLink = Hook.NONE;
     }
 
     private static void hand(SimulatedSite primary, SimulatedSite standby) {
         primary.asPrimary.demote(() -> {});
-        var _ = standby.asStandby.promote();
+        standby.asStandby.promote();
     }
 
     private static List<String> due(SimulatedSite site) {
@@ -102,7 +102,7 @@ class SiteCommandsTest {
         assertEquals(List.of(first.fingerprint()), due(third));
         assertThrows(LinkFailure.class, third::rescue);
         third.addresses.put("elsewhere:1", first);
-        var _ = new FormerSites(third.node).open(Optional.of("elsewhere:1"), Optional.empty());
+        new FormerSites(third.node).open(Optional.of("elsewhere:1"), Optional.empty());
         assertEquals(List.of(), third.rescue());
         assertEquals(List.of("first", "lost"), third.texts(ADA, third.state(ADA)));
         assertEquals(List.of(), due(third));
@@ -124,10 +124,10 @@ class SiteCommandsTest {
     @Test
     void aRescueThatWasOnlyBegunStaysDue() {
         force(second, false);
-        var _ = new FormerSites(second.node).open(Optional.empty(), Optional.empty());
+        new FormerSites(second.node).open(Optional.empty(), Optional.empty());
         assertRefused(() -> follow(first, second), "site rescue");
         // As version 0.4 left it after a failure.
-        var _ = first.here.site().update(it -> it.with(SiteRole.RESCUED));
+        first.here.site().update(it -> it.with(SiteRole.RESCUED));
         assertRefused(() -> follow(first, second), "site rescue");
         assertEquals(List.of(first.fingerprint()), due(second));
     }
@@ -135,12 +135,9 @@ class SiteCommandsTest {
     @Test
     void aPromotionByVersion04IsDueUntilTheOldSiteTurnsOutToFollow() {
         var promotion = new Site.Promotion(clock.instant(), Optional.empty(), Site.Numbers.SKIPPED);
-        var _ =
-                second.here
-                        .site()
-                        .update(it -> Site.ALONE.in(it.installation(), 1).with(promotion));
+        second.here.site().update(it -> Site.ALONE.in(it.installation(), 1).with(promotion));
         assertEquals(List.of(first.fingerprint()), due(second));
-        var _ = first.here.site().update(it -> it.with(SiteRole.RESCUED));
+        first.here.site().update(it -> it.with(SiteRole.RESCUED));
         first.onLink =
                 (name, _, call) ->
                         name.equals("Primary.formerPrimaries")
@@ -168,7 +165,7 @@ class SiteCommandsTest {
     @ValueSource(booleans = {false, true})
     void aRepeatedPromotionSucceedsOnlyIfItHasDoneWhatIsAsked(boolean renews) {
         force(second, renews);
-        var _ = second.here.site().update(it -> it.with(it.promotion().orElseThrow().allSkipped()));
+        second.here.site().update(it -> it.with(it.promotion().orElseThrow().allSkipped()));
         force(second, renews);
         assertRefused(second.asStandby::promote, "by force");
         if (!renews) {

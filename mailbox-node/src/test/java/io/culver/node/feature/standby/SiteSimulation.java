@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.store.AppendOutcome;
@@ -221,13 +222,12 @@ final class SiteSimulation {
             count("change during a pass");
             // On a thread that does no standby's work, and meets no fault.
             Runnable change = () -> users.act(primary, true, deletes);
-            var _ =
-                    Parallel.await(
-                            Parallel.begin(Parallel.NEW_THREADS, Executors.callable(change)));
+            Parallel.await(Parallel.begin(Parallel.NEW_THREADS, Executors.callable(change)));
         }
     }
 
     /** Returns whether it has succeeded. */
+    @CanIgnoreReturnValue
     private boolean unkindly(Runnable step) {
         isUnkind = true;
         try {
@@ -273,7 +273,7 @@ final class SiteSimulation {
                         : SimulatedSite.ALL.stream()
                                 .filter(it -> it == 0 || random.nextBoolean())
                                 .collect(Collectors.toSet());
-        var _ = unkindly(() -> new StandbyPass(standby.node, parts).run(_ -> {}));
+        unkindly(() -> new StandbyPass(standby.node, parts).run(_ -> {}));
         isBusy = false;
         witness.checkCompleteness(primary, standby);
     }
@@ -415,17 +415,16 @@ final class SiteSimulation {
         command(() -> standby.asStandby.force(false));
         swap();
         if (rule == WeakerRule.NO_SKIP || rule == WeakerRule.MISSED_TERM_AS_USUAL) {
-            var _ =
-                    primary.here
-                            .site()
-                            .update(it ->
-                                    it.with(
-                                            new Site.Promotion(
-                                                    clock.instant(),
-                                                    Optional.of(clock.instant()),
-                                                    rule == WeakerRule.NO_SKIP
-                                                            ? Site.Numbers.SKIPPED
-                                                            : Site.Numbers.SKIPPING)));
+            primary.here
+                    .site()
+                    .update(it ->
+                            it.with(
+                                    new Site.Promotion(
+                                            clock.instant(),
+                                            Optional.of(clock.instant()),
+                                            rule == WeakerRule.NO_SKIP
+                                                    ? Site.Numbers.SKIPPED
+                                                    : Site.Numbers.SKIPPING)));
         }
     }
 
@@ -446,13 +445,13 @@ final class SiteSimulation {
                                     account,
                                     new Request.RemoveMessages(
                                             box.id(), box.uidValidity(), box.messages().uids())));
-            var _ = unkindly(standby::pass);
+            unkindly(standby::pass);
             if (random.nextBoolean()) {
                 primary.core.accounts().accounts().deletion().deleteNow(it.login());
             }
         }
         for (int i = 0; i < 3; i++) {
-            var _ = unkindly(standby::pass);
+            unkindly(standby::pass);
             clock.advance(Duration.ofDays(10));
             primary.sweep();
             standby.sweep();

@@ -226,7 +226,7 @@ class StandbyRulesTest {
         advance(Duration.ofSeconds(1));
         expungeAll();
         for (int i = 0; i < RetentionLimits.ARCHIVES + 10; i++) {
-            var _ = primary.core.mail().lives().begin(ADA, Optional.empty());
+            primary.core.mail().lives().begin(ADA, Optional.empty());
             standby.pass();
         }
         assertEquals(
@@ -477,7 +477,7 @@ class StandbyRulesTest {
                         .life()
                         .renews());
         standby.asStandby.setPaused(true);
-        var _ = standby.asStandby.force(true);
+        standby.asStandby.force(true);
         assertTrue(
                 standby.node
                         .here()

@@ -59,7 +59,7 @@ abstract class Takeover {
         clock.advance(Duration.ofSeconds(1));
         standby.catchUp();
         standby.asStandby.setPaused(true);
-        var _ = standby.asStandby.force(false);
+        standby.asStandby.force(false);
     }
 
     /** A third site takes over, and the second one is gone for good. */

@@ -72,7 +72,7 @@ class BacklogTest {
                         new WebhookServer(
                                 (call, _) -> recent.addAll(EventNode.events(call)) ? 204 : 500)) {
             node.addOfLastRelease("old", "", Optional.of(first.address()));
-            var _ = node.addCalled("new", "a.example", second);
+            node.addCalled("new", "a.example", second);
             node.deliver(ada, "one");
             node.close();
             first.start();
@@ -97,8 +97,8 @@ class BacklogTest {
                             return 204;
                         });
                 var quick = new WebhookServer((_, _) -> 204)) {
-            var _ = node.addCalled("slow", "", slow.start());
-            var _ = node.addCalled("quick", "", quick.start());
+            node.addCalled("slow", "", slow.start());
+            node.addCalled("quick", "", quick.start());
             int count = EventLimits.SENDERS + 8;
             IntStream.range(0, count).forEach(it -> node.deliver(node.add("user" + it), "one"));
 

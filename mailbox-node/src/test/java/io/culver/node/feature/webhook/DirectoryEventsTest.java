@@ -63,13 +63,8 @@ class DirectoryEventsTest {
             var lost = new LostEvents(store.accounts().registry(), clock);
             node.addFetching("panel", "", EventKind.ACCOUNT);
             node.add("ada");
-            var _ =
-                    new StoreStart(
-                                    withLostChanges(store),
-                                    node.service.threads(),
-                                    clock,
-                                    new Random(1))
-                            .run();
+            new StoreStart(withLostChanges(store), node.service.threads(), clock, new Random(1))
+                    .run();
             node.add("bob");
             lost.record();
             node.add("cy");

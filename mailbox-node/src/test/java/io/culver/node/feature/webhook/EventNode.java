@@ -4,6 +4,7 @@ import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.history.LoginHistory;
@@ -140,6 +141,7 @@ final class EventNode implements AutoCloseable {
         public void advance(AccountId account, ModSeq seq) {}
     }
 
+    @CanIgnoreReturnValue
     <R extends Record> R run(Operation<?, R> operation) {
         return dispatcher.run(operation, Caller.OPERATOR);
     }
@@ -166,7 +168,7 @@ final class EventNode implements AutoCloseable {
                 .run(() -> {
                     Upload upload = appends().begin(account, newAttempt(), MailboxName.INBOX);
                     Stream.of(subjects).forEach(it -> write(upload, it));
-                    var _ = upload.commit();
+                    upload.commit();
                 });
     }
 
@@ -194,7 +196,7 @@ final class EventNode implements AutoCloseable {
     }
 
     void execute(AccountId account, Request request) {
-        var _ = owners().owner(account).execute(newAttempt(), request);
+        owners().owner(account).execute(newAttempt(), request);
     }
 
     /** This and the following methods change all messages of a mailbox. */
@@ -248,7 +250,7 @@ final class EventNode implements AutoCloseable {
         eventually(() ->
                 history.list(identity.account()).stream().mapToLong(PastLogins::count).sum()
                         >= LoginHistoryLimits.ALARMING_GUESSES);
-        var _ = history.record(from(user, network), _ -> identity);
+        history.record(from(user, network), _ -> identity);
         eventually(() -> history.alarms(identity.account()).last() > before);
     }
 
@@ -267,13 +269,9 @@ final class EventNode implements AutoCloseable {
     }
 
     void addFetching(String name, String domain, EventKind... kinds) {
-        var _ =
-                run(
-                        new AddReceiver(
-                                new ReceiverName(name),
-                                domain(domain),
-                                List.of(kinds),
-                                Optional.empty()));
+        run(
+                new AddReceiver(
+                        new ReceiverName(name), domain(domain), List.of(kinds), Optional.empty()));
     }
 
     /** Stores a receiver as version 0.3 does. */
@@ -303,6 +301,7 @@ final class EventNode implements AutoCloseable {
     }
 
     /** Returns the secret. */
+    @CanIgnoreReturnValue
     String addCalled(String name, String domain, WebhookServer server, EventKind... kinds) {
         var address = Optional.of(new ReceiverAddress(server.address().toString()));
         return TextForms.format(

@@ -109,7 +109,7 @@ class ListEventsTest {
                                 new Uid(1),
                                 new MailboxName("Drafts"));
         EventNode.write(upload, "three");
-        var _ = upload.commit();
+        upload.commit();
         node.execute(ada, new Request.DeleteMailbox(new MailboxName("Old")));
 
         List<Event> events = all();

@@ -3,6 +3,7 @@ package io.culver.node.feature.webhook;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.model.AccountId;
@@ -63,6 +64,7 @@ class NoEventLostTest {
         private final Map<String, List<Event>> byAccount = new HashMap<>();
         private int repeated;
 
+        @CanIgnoreReturnValue
         synchronized int add(List<Event> events) {
             for (Event it : events) {
                 if (ids.add(it.id())) {
@@ -106,7 +108,7 @@ class NoEventLostTest {
                 var node = new EventNode(store, clock)) {
             IntStream.range(0, accountCount)
                     .forEach(i -> accounts.add(node.add("user" + i + "@example.org")));
-            var _ = node.addCalled("called", "example.org", server.start());
+            node.addCalled("called", "example.org", server.start());
             node.addFetching("fetching", "");
             work(node);
             fetch(node, true);
@@ -177,7 +179,7 @@ class NoEventLostTest {
         var count = new AtomicInteger();
         server.answer((call, _) -> {
             if (count.incrementAndGet() % 2 == 0) {
-                var _ = called.add(EventNode.events(call));
+                called.add(EventNode.events(call));
             }
             hanging.countDown();
             new CountDownLatch(1).await();
@@ -210,7 +212,7 @@ class NoEventLostTest {
     private void fetch(EventNode node, boolean confirms) throws InterruptedException {
         try (var follower = new Follower(node, "fetching", "")) {
             while (fetched.size() < expected()) {
-                var _ = fetched.add(follower.take(1));
+                fetched.add(follower.take(1));
             }
             if (confirms) {
                 follower.confirm(node);

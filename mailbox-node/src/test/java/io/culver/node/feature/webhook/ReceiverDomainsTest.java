@@ -110,19 +110,16 @@ class ReceiverDomainsTest {
                         MailboxName.INBOX, guest, false, new RightsChange.Add(Rights.ALL)));
         node.deliver(ada, "shared");
         node.addFetching("panel", "b.example");
-        var _ = node.addCalled("panel", "a.example", server.start());
+        node.addCalled("panel", "a.example", server.start());
 
         var flagged = new FlagChange.Add(Flags.of(Flag.FLAGGED));
-        var _ =
-                node.owners()
-                        .owner(ada)
-                        .execute(
-                                EventNode.newAttempt(),
-                                new Actor.Guest(bob),
-                                new Request.StoreFlags(
-                                        node.mailbox(ada, "INBOX").id(),
-                                        UidSet.of(new Uid(1)),
-                                        flagged));
+        node.owners()
+                .owner(ada)
+                .execute(
+                        EventNode.newAttempt(),
+                        new Actor.Guest(bob),
+                        new Request.StoreFlags(
+                                node.mailbox(ada, "INBOX").id(), UidSet.of(new Uid(1)), flagged));
         node.awaitNoBacklog("panel", "a.example");
 
         assertEquals(0, node.show("panel", "b.example").waitingAccounts());
@@ -133,7 +130,7 @@ class ReceiverDomainsTest {
 
     @Test
     void anAccountThatAnEarlierVersionRenamedIsSearchedFor() throws Exception {
-        var _ = node.addCalled("panel", "", server.start());
+        node.addCalled("panel", "", server.start());
         DirectoryEntry entry = node.accounts().names().entry(new LoginName("ada@a.example"));
         var _ =
                 store.accounts()
@@ -169,7 +166,7 @@ class ReceiverDomainsTest {
                         Optional.empty());
 
         access.check(sameName, caller);
-        var _ = sameName.run(on);
+        sameName.run(on);
 
         assertEquals(
                 List.of(domain("a.example")),

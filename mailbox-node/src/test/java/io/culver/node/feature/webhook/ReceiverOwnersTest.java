@@ -38,14 +38,13 @@ class ReceiverOwnersTest {
     @BeforeEach
     void addReceiver() throws IOException {
         var address = new ReceiverAddress(server.start().address().toString());
-        var _ =
-                node.dispatcher.run(
-                        new AddReceiver(
-                                PANEL,
-                                DOMAIN,
-                                List.of(EventKind.ARRIVED, EventKind.ACCOUNT),
-                                Optional.of(address)),
-                        addOwner());
+        node.dispatcher.run(
+                new AddReceiver(
+                        PANEL,
+                        DOMAIN,
+                        List.of(EventKind.ARRIVED, EventKind.ACCOUNT),
+                        Optional.of(address)),
+                addOwner());
         assertTrue(isCalled());
     }
 
@@ -81,25 +80,25 @@ class ReceiverOwnersTest {
         node.deliver(ada, "After the end");
         assertWithheld();
 
-        var _ = node.run(new RenewToken(OWNER, Optional.empty()));
+        node.run(new RenewToken(OWNER, Optional.empty()));
         clock.advance(Duration.ofSeconds(2));
         eventually(() -> server.calls() == 2);
     }
 
     @Test
     void aNewHolderOfTheOwnersNameRevivesNothingButANewSecretDoes() {
-        var _ = node.run(new RemoveAdministrator(OWNER, false));
+        node.run(new RemoveAdministrator(OWNER, false));
         var _ = addOwner();
         var _ = node.add("bob@a.example");
         assertWithheld();
 
-        var _ = node.run(new RenewReceiverSecret(PANEL, DOMAIN));
+        node.run(new RenewReceiverSecret(PANEL, DOMAIN));
         assertTrue(isCalled());
     }
 
     @Test
     void aReceiverThatIsTakenOverContinues() {
-        var _ = node.run(new RemoveAdministrator(OWNER, false, true));
+        node.run(new RemoveAdministrator(OWNER, false, true));
         node.deliver(ada, "For the heir");
         eventually(() -> server.calls() == 2);
     }

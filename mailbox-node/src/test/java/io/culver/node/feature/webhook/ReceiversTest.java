@@ -100,7 +100,7 @@ class ReceiversTest {
 
     @Test
     void aRefusedCallIsShownAndRepeatedWhileOtherAccountsGoOn() throws Exception {
-        var _ = node.addCalled("panel", "", server.start());
+        node.addCalled("panel", "", server.start());
         List<WebhookServer.Call> refused = new CopyOnWriteArrayList<>();
         server.answer((call, exchange) ->
                 call.body().contains("ada@") && refused.add(call) ? 500 : accept(call, exchange));
@@ -126,14 +126,8 @@ class ReceiversTest {
 
     @Test
     void aReceiverGetsOnlyItsKinds() throws Exception {
-        var _ =
-                node.addCalled(
-                        "panel",
-                        "",
-                        server.start(),
-                        EventKind.DELETED,
-                        EventKind.QUOTA,
-                        EventKind.ALARM);
+        node.addCalled(
+                "panel", "", server.start(), EventKind.DELETED, EventKind.QUOTA, EventKind.ALARM);
         node.execute(
                 ada,
                 new Request.SetQuota(Map.of(QuotaResource.MESSAGE, new QuotaSetting.AtMost(2))));
@@ -153,7 +147,7 @@ class ReceiversTest {
     @Test
     void deliveriesToAnAccountThatIsNotLoadedLeaveItSo() throws Exception {
         node.deliver(ada, "old");
-        var _ = node.addCalled("panel", "", server.start());
+        node.addCalled("panel", "", server.start());
         node.close();
         var gate = new Semaphore(0);
         var counted = new CountedCalls();
@@ -224,7 +218,7 @@ class ReceiversTest {
             Supplier<Map<String, Long>> hundredDeliveries =
                     () -> {
                         other.deliver(ada, "reads the receivers and the domain");
-                        var _ = counted.take();
+                        counted.take();
                         IntStream.range(0, 100).forEach(_ -> other.deliver(ada, "mail"));
                         Map<String, Long> counts = counted.take();
                         counts.entrySet()
@@ -307,7 +301,7 @@ class ReceiversTest {
     @Proof
     void accountsThatFindNoRoomInMemoryAreListedLater() throws Exception {
         int count = ReceiverLimits.WAITING_ACCOUNTS + 100;
-        var _ = node.addCalled("panel", "", server);
+        node.addCalled("panel", "", server);
         for (int i = 0; i < count; i++) {
             node.deliver(node.add("user" + i), "one");
         }
@@ -368,7 +362,7 @@ class ReceiversTest {
 
     @Test
     void loopbackIsCalledOnlyBySetting() throws Exception {
-        var _ = node.addCalled("earlier", "", server.start());
+        node.addCalled("earlier", "", server.start());
         try (var strict = new EventNode(store, clock, new OutsideAddresses(List.of()))) {
             node.close();
             assertEquals(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.credential.CredentialRepository;
 import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.directory.NameForms;
@@ -99,7 +100,7 @@ class CallersTest {
         assertTrue(refusal(Secret.of(text.replace("culver_a", "culver_c"))).contains("ended"));
 
         administrators.remove(administrators.find(PANEL).orElseThrow());
-        var _ = add(PANEL, Optional.empty(), Optional.empty());
+        add(PANEL, Optional.empty(), Optional.empty());
         assertEquals(Optional.empty(), callers.byKey(key));
     }
 
@@ -133,12 +134,13 @@ class CallersTest {
 
     @Test
     void givesRightsToTheAccountAndNotToItsName() {
-        var _ = add(ADA.login(), Optional.empty(), Optional.of(ADA.account()));
+        add(ADA.login(), Optional.empty(), Optional.of(ADA.account()));
         assertTrue(caller(logIn()).isAdministrator());
 
         assertFalse(callers.of(ADA.login(), new AccountId(new UUID(0, 2))).isAdministrator());
     }
 
+    @CanIgnoreReturnValue
     private Secret add(LoginName name, Optional<Instant> end, Optional<AccountId> account) {
         return administrators.add(
                 AddAdministrator.of(name, List.of(), false, false, end), account, Chain.OPERATOR);

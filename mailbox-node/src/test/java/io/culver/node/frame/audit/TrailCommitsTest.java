@@ -201,7 +201,7 @@ class TrailCommitsTest {
                                 MailboxName.INBOX);
         upload.start(new DataSize(2), Flags.NONE, Optional.empty());
         upload.write(ByteBuffer.wrap(new byte[] {'\r', '\n'}));
-        var _ = upload.commit();
+        upload.commit();
         commit(
                 new Request.RememberIds(
                         Map.of(SeenIds.key("a"), clock.instant().plusSeconds(90)),

@@ -27,7 +27,7 @@ class BackgroundOptionTest extends TaskFixture {
             })
     void aTaskAddsOnceAlsoIfItsNodeDiedAtTheEnd(String name, String arguments) throws IOException {
         TaskNode node = node("a");
-        var _ = node.user(ADA);
+        node.user(ADA);
         OperationType type = Operations.named(name).orElseThrow();
         Operation<?, ?> operation =
                 RecordJson.readArguments(type, "{" + arguments + ",\"background\":true}");

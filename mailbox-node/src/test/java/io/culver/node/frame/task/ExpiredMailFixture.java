@@ -2,6 +2,7 @@ package io.culver.node.frame.task;
 
 import static io.culver.testkit.Eventually.eventually;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Deletion;
 import io.culver.mailbox.domain.Request;
@@ -49,7 +50,7 @@ abstract class ExpiredMailFixture extends TaskFixture {
     }
 
     void hold(TaskNode node) {
-        var _ = node.run(OPERATOR, AddHold.of("order-17", NAME));
+        node.run(OPERATOR, AddHold.of("order-17", NAME));
     }
 
     private static OpId op() {
@@ -57,11 +58,12 @@ abstract class ExpiredMailFixture extends TaskFixture {
     }
 
     /** Adds a mailbox with one message. Both have the word. */
+    @CanIgnoreReturnValue
     EmailId add(String word, int octets) {
         clock.advance(Duration.ofHours(1));
         var name = new MailboxName(word);
         AccountOwner owner = owners(home).owner(ada);
-        var _ = owner.execute(op(), new Request.CreateMailbox(name, Optional.empty()));
+        owner.execute(op(), new Request.CreateMailbox(name, Optional.empty()));
         byte[] text =
                 ("Subject: " + word + "\r\n\r\n" + "x".repeat(octets))
                         .getBytes(StandardCharsets.US_ASCII);
@@ -74,10 +76,7 @@ abstract class ExpiredMailFixture extends TaskFixture {
 
     void delete(String word) {
         clock.advance(Duration.ofHours(1));
-        var _ =
-                owners(home)
-                        .owner(ada)
-                        .execute(op(), new Request.DeleteMailbox(new MailboxName(word)));
+        owners(home).owner(ada).execute(op(), new Request.DeleteMailbox(new MailboxName(word)));
     }
 
     EmailId addExpired(String word) {
@@ -92,7 +91,7 @@ abstract class ExpiredMailFixture extends TaskFixture {
     }
 
     boolean hasAfterSweep(TaskNode node, EmailId email) {
-        var _ = owners(node).retention().sweep(ada);
+        owners(node).retention().sweep(ada);
         return has(node, email);
     }
 

@@ -54,7 +54,7 @@ class GroupListsTest extends TaskFixture {
 
         assertEquals(MANY, all.size());
         assertEquals(all, list(node, OPERATOR, Optional.empty(), 1000).groups());
-        var _ = node.run(panel, new AddToGroup(new GroupName("new@a.example"), ada.login()));
+        node.run(panel, new AddToGroup(new GroupName("new@a.example"), ada.login()));
         assertEquals(21, list(node, panel, Optional.empty(), 7).groups().size());
         assertEquals(
                 MANY + 1,

@@ -250,7 +250,7 @@ class PassedRightsTest extends TaskFixture {
             call(caller, "account disable", "'account':'sam@a.example'");
         }
 
-        var _ = node.user("bea@a.example");
+        node.user("bea@a.example");
         call(OPERATOR, "support add", "'domain':'b.example','account':'bea@a.example'");
         assertDenied(maker, "account disable", "'account':'bea@a.example'");
     }
@@ -339,7 +339,7 @@ class PassedRightsTest extends TaskFixture {
         Receivers receivers = node.node.events().receivers();
         receivers.note(receivers.of(Set.of(A)).getFirst(), "status 500");
         storeRow("receivers-of @a.example", "damaged@a.example", "x");
-        var _ = node.user("ada@a.example");
+        node.user("ada@a.example");
         assertEquals(
                 Set.of(
                         "administrator",
@@ -353,7 +353,7 @@ class PassedRightsTest extends TaskFixture {
                 sectionsWith("a.example"));
 
         for (String name : List.of(SAM, "ada@a.example")) {
-            var _ = node.run(OPERATOR, new DeleteAccount(new LoginName(name), true));
+            node.run(OPERATOR, new DeleteAccount(new LoginName(name), true));
         }
         call(OPERATOR, "domain remove", "'domain':'a.example'");
         assertEquals(Set.of(), sectionsWith("a.example"));
@@ -380,7 +380,7 @@ class PassedRightsTest extends TaskFixture {
         call(OPERATOR, "receiver add", "'name':'panel','kinds':['account']");
         var domains = node.node.domains();
         var deletion = new DeleteAccount(new LoginName(SAM), true);
-        var _ = node.run(OPERATOR, deletion);
+        node.run(OPERATOR, deletion);
         domains.audit().record(deletion, OPERATOR, Optional.empty());
         assertEquals(Set.of("journal-pages", "domain-audit"), sectionsWith(SAM));
 

@@ -31,7 +31,7 @@ class RenewalRoundTest extends TaskFixture {
         TaskNode node = node("a");
         List<AccountId> all =
                 Stream.of("ada", "bob").map(it -> node.user(it).account().orElseThrow()).toList();
-        var _ = node.run(OPERATOR, new DeleteAccount(new LoginName("bob"), false));
+        node.run(OPERATOR, new DeleteAccount(new LoginName("bob"), false));
         assertTrue(
                 new Table<>(
                                 store.accounts().registry(),

@@ -47,8 +47,8 @@ class RepeatedArrivalTest extends ExpiredMailFixture {
         TaskNode quick = nodeOn(shared);
         assertEquals(0, unpack(quick, OPERATOR, pack(OPERATOR), false));
         quick.accounts().deletion().delete(NAME);
-        var _ = add("later", 10);
-        var _ = home.service.mail().lives().begin(ada, Optional.empty()); // writes a checkpoint
+        add("later", 10);
+        home.service.mail().lives().begin(ada, Optional.empty()); // writes a checkpoint
         byte[] pack = pack(OPERATOR);
         var isDue = new AtomicBoolean(true);
         Hook overtaking =

@@ -45,7 +45,7 @@ class RestoredHoldsTest extends ExpiredMailFixture {
 
         Operation<?, ?> adoption =
                 byResync ? new ResyncAccount(Optional.empty(), true) : new AdoptStore();
-        var _ = other.run(OPERATOR, adoption);
+        other.run(OPERATOR, adoption);
 
         clock.advance(BackupLimits.SWEEPING_PAUSE.minusMinutes(1));
         assertFalse(other.run(OPERATOR, new AdoptStore()).wasCopy());
@@ -71,9 +71,9 @@ class RestoredHoldsTest extends ExpiredMailFixture {
         byte[] empty = pack(root);
         EmailId email = add("present", 10);
         home.service.copy().mark();
-        var _ = home.run(root, new AdoptStore());
+        home.run(root, new AdoptStore());
 
-        var _ = home.run(root, new DeleteAccount(NAME, true));
+        home.run(root, new DeleteAccount(NAME, true));
 
         refuses(MailError.NO_SUCH_ACCOUNT, () -> home.accounts().deletion().undelete(NAME));
         refuses(
@@ -90,7 +90,7 @@ class RestoredHoldsTest extends ExpiredMailFixture {
         EmailId email = add("present", 10);
         home.service.copy().mark();
 
-        var _ = home.run(OPERATOR, new DeleteAccount(NAME, true));
+        home.run(OPERATOR, new DeleteAccount(NAME, true));
 
         assertFalse(has(home, email));
     }
@@ -113,13 +113,12 @@ class RestoredHoldsTest extends ExpiredMailFixture {
             remove(home);
 
             List<EmailId> named = new ArrayList<>();
-            var _ =
-                    owners(home)
-                            .shipped(ada)
-                            .replay((_, _, entry) -> {
-                                entry.change().contents().forEach(it -> named.add(it.email()));
-                                return true;
-                            });
+            owners(home)
+                    .shipped(ada)
+                    .replay((_, _, entry) -> {
+                        entry.change().contents().forEach(it -> named.add(it.email()));
+                        return true;
+                    });
             assertEquals(List.of(old), named);
             assertTrue(has(home, old));
             stop(home);
@@ -156,7 +155,7 @@ class RestoredHoldsTest extends ExpiredMailFixture {
                         store.layout(),
                         () -> {});
 
-        var _ = new StoreStart(recovered, Runnable::run, clock, new SecureRandom()).run();
+        new StoreStart(recovered, Runnable::run, clock, new SecureRandom()).run();
 
         clock.advance(BackupLimits.SWEEPING_PAUSE.minusMinutes(1));
         assertTrue(owners(home).guard().isPaused());
@@ -173,7 +172,7 @@ class RestoredHoldsTest extends ExpiredMailFixture {
                 .found()
                 .values()
                 .forEach(it -> store.messages().put(ada, newer, it.decode()));
-        var _ = home.service.mail().lives().begin(ada, Optional.empty());
+        home.service.mail().lives().begin(ada, Optional.empty());
         assertTrue(has(home, newer));
 
         home.accounts().deletion().deleteNow(NAME);
@@ -183,7 +182,7 @@ class RestoredHoldsTest extends ExpiredMailFixture {
 
     private Store open(String name) throws IOException {
         Store opened = EmbeddedStore.open(EmbeddedConfig.in(folder.resolve(name)));
-        var _ = new StoreStart(opened, Runnable::run, clock, new SecureRandom()).run();
+        new StoreStart(opened, Runnable::run, clock, new SecureRandom()).run();
         home = new TaskNode(opened, clock, folder.resolve(name + "-data"));
         return opened;
     }

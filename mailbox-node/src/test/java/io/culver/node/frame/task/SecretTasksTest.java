@@ -3,6 +3,7 @@ package io.culver.node.frame.task;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.node.admin.domain.DomainAudit;
@@ -55,9 +56,10 @@ public class SecretTasksTest extends TaskFixture {
         node.node.add(
                 new Commands<>(List.of(Inquire.class), Map.of()), new TaskNode.Counting(node));
         root = node.administrator("root");
-        var _ = node.user(ADA);
+        node.user(ADA);
     }
 
+    @CanIgnoreReturnValue
     private Record run(String command, String arguments) {
         OperationType type = node.node.dispatcher().named(command).orElseThrow();
         return node.run(root, RecordJson.readArguments(type, arguments.replace('\'', '"')));
@@ -84,9 +86,9 @@ public class SecretTasksTest extends TaskFixture {
 
     @Test
     void itsEndIsNoEvent() {
-        var _ = run("receiver add", "{'name': 'panel', 'kinds': ['task']}");
-        var _ = node.finish(node.start(OPERATOR, inquiry));
-        var _ = node.finish(node.start(OPERATOR, new MakeSecret()));
+        run("receiver add", "{'name': 'panel', 'kinds': ['task']}");
+        node.finish(node.start(OPERATOR, inquiry));
+        node.finish(node.start(OPERATOR, new MakeSecret()));
 
         eventually(() -> announced().contains("secret"));
         assertEquals(List.of("secret"), announced());
@@ -100,7 +102,7 @@ public class SecretTasksTest extends TaskFixture {
     @Test
     void itIsNotInTheAuditOfADomain() {
         String domain = "{'domain': 'a.example'}";
-        var _ = run("domain add", domain);
+        run("domain add", domain);
         Record before = run("domain audit", domain);
 
         new DomainAudit(store.accounts().registry(), node.service.accounts().domains(), clock)

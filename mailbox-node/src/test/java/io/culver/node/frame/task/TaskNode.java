@@ -2,6 +2,7 @@ package io.culver.node.frame.task;
 
 import static io.culver.testkit.Eventually.eventually;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.source.IdentitySources;
@@ -150,6 +151,7 @@ final class TaskNode {
         tasks().runner().claimWaiting();
     }
 
+    @CanIgnoreReturnValue
     <R extends Record> R run(Caller caller, Operation<?, R> operation) {
         tasks().access().check(operation, caller);
         return node.dispatcher().run(operation, caller);
@@ -157,7 +159,7 @@ final class TaskNode {
 
     long start(Caller caller, Operation<?, ?> operation) {
         if (operation instanceof Count count) {
-            var _ = accounts().findOrAdd(count.account());
+            accounts().findOrAdd(count.account());
         }
         tasks().access().check(operation, caller);
         return tasks().queue(operation, caller);
@@ -168,6 +170,7 @@ final class TaskNode {
     }
 
     /** Makes rounds until the task has ended. */
+    @CanIgnoreReturnValue
     Task finish(long number) {
         eventually(() -> {
             round();
@@ -176,6 +179,7 @@ final class TaskNode {
         return show(number);
     }
 
+    @CanIgnoreReturnValue
     Caller user(String name) {
         AccountId id = accounts().findOrAdd(new LoginName(name)).account();
         return node.access().callers().byKey("user " + id + " " + name).orElseThrow();

@@ -86,9 +86,8 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
                         step.run();
                     }
                 };
-        var _ =
-                new AccountMoves(new RemoteService(home.own))
-                        .moveTo(new RemoteService(target.own), NAME, terms, progress);
+        new AccountMoves(new RemoteService(home.own))
+                .moveTo(new RemoteService(target.own), NAME, terms, progress);
     }
 
     private void move(TaskNode target) {
@@ -101,7 +100,7 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
 
     private List<ModSeq> past(TaskNode node) {
         List<ModSeq> all = new ArrayList<>();
-        var _ = owners(node).owner(ada).replayAll((_, seq, _) -> all.add(seq));
+        owners(node).owner(ada).replayAll((_, seq, _) -> all.add(seq));
         return all;
     }
 
@@ -129,7 +128,7 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
         hold(home);
         EmailId old = addExpired("ancient");
         for (int i = 0; i < RetentionLimits.ARCHIVES + 10; i++) {
-            var _ = home.service.mail().lives().begin(ada, Optional.empty());
+            home.service.mail().lives().begin(ada, Optional.empty());
         }
         TaskNode target = elsewhere();
 
@@ -221,10 +220,10 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
         int expired = past(home).size();
         Instant before = clock.instant().minusSeconds(1);
         if (beginsWithLife) {
-            var _ = home.service.mail().lives().begin(ada, Optional.empty());
+            home.service.mail().lives().begin(ada, Optional.empty());
         }
         delete("recent");
-        var _ = home.service.mail().lives().begin(ada, Optional.empty());
+        home.service.mail().lives().begin(ada, Optional.empty());
         EmailId present = add("present", 10);
         TaskNode target = elsewhere();
 
@@ -251,8 +250,8 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
     void soHasThatOfANewAccountAndOfAnIdleOne() throws IOException {
         Caller root = home.administrator("root");
         hold(home);
-        var _ = add("present", 10);
-        var _ = add("last", 10);
+        add("present", 10);
+        add("last", 10);
         List<Runnable> steps = List.of(() -> {}, () -> addExpired("ancient"), () -> delete("last"));
         for (Runnable step : steps) {
             step.run();
@@ -278,7 +277,7 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
 
     @Test
     void administratorsNeitherMoveNorUnpackAHold() throws IOException {
-        var _ = add("present", 10);
+        add("present", 10);
         TaskNode target = elsewhere();
         var terms = new AccountMoves.Terms(false, false, false);
 
@@ -299,7 +298,7 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aTargetThatWouldSweepIsRefused(boolean isOneNode) throws IOException {
-        var _ = add("present", 10);
+        add("present", 10);
         TaskNode target =
                 isOneNode
                         ? elsewhere(peers(() -> Release.V0_4))

@@ -79,7 +79,7 @@ class UserTasksTest extends TaskFixture {
         }
 
         var _ = refuses(MailError.LIMIT, () -> second.start(ada, Count.of(ADA, 9)));
-        var _ = second.run(OPERATOR, new DeleteAccount(new LoginName(ADA), false));
+        second.run(OPERATOR, new DeleteAccount(new LoginName(ADA), false));
         assertEquals(TaskState.CANCELLED, first.show(1).state());
         assertEquals(
                 List.of(),

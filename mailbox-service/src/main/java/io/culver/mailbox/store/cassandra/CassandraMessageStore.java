@@ -110,7 +110,7 @@ final class CassandraMessageStore implements MessageStore {
                             .orElseGet(() -> metas.insertion(account, id, sealed)));
             rows.add(sortKeys.insertion(account, id, keys));
         }
-        var _ = client.all(buckets.values().stream().map(CqlClient::together).toList());
+        client.all(buckets.values().stream().map(CqlClient::together).toList());
         if (!isImport) {
             sealedMetas.forEach(recent::add);
             contents.forEach(
@@ -153,11 +153,8 @@ final class CassandraMessageStore implements MessageStore {
         ids.forEach(it -> recent.deleted(new Key(account, it)));
         var partitions =
                 ids.stream().collect(Collectors.groupingBy(MessageMetaTable::bucket)).values();
-        var _ =
-                client.all(
-                        partitions.stream()
-                                .map(it -> CqlClient.together(deletions(account, it)))
-                                .toList());
+        client.all(
+                partitions.stream().map(it -> CqlClient.together(deletions(account, it))).toList());
     }
 
     private List<BoundStatement> deletions(AccountId account, List<EmailId> ids) {

@@ -160,7 +160,7 @@ final class MessageMetaTable {
 
     /** Deletes the octets beside these metas, with one statement per partition. */
     void deleteOctets(AccountId account, Collection<EmailId> ids) {
-        var _ = client.all(queries(deleteOctets, account, ids));
+        client.all(queries(deleteOctets, account, ids));
     }
 
     private List<Row> rows(

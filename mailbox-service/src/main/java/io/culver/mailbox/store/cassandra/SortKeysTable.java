@@ -68,7 +68,7 @@ final class SortKeysTable {
                                                                 row.getKey(),
                                                                 row.getValue()),
                                                 Collectors.toList())));
-        var _ = client.all(buckets.values().stream().map(CqlClient::together).toList());
+        client.all(buckets.values().stream().map(CqlClient::together).toList());
     }
 
     /** Returns the rows that exist, with one query per partition. */

@@ -34,7 +34,7 @@ abstract class InterruptedMovesContract extends SlimMetasContract {
 
     @Test
     void lateSlimmingBringsNoDeletedMessageBack() {
-        var _ = put(FIRST, MAIL);
+        put(FIRST, MAIL);
         slimAround(() -> writer().delete(account, FIRST));
         assertEquals(Optional.empty(), find(FIRST));
     }

@@ -65,7 +65,7 @@ public final class PlantedQueues implements AutoCloseable {
 
     /** Lists as a standby and a stream do, and returns the number of Cassandra's warnings. */
     public long pass() {
-        var _ = proxy.takeCosts();
+        proxy.takeCosts();
         var _ = store.positions().listRows(Receiver.STANDBY, _ -> true, Integer.MAX_VALUE);
         store.positions()
                 .shared()
@@ -82,7 +82,7 @@ public final class PlantedQueues implements AutoCloseable {
         var positions = new StoredPositions(Receiver.STANDBY, store.positions(), random);
         Registry registry = store.accounts().registry();
         String intents = AccountSections.INTENTS.at(slice.index()).text();
-        var _ = proxy.takeCosts();
+        proxy.takeCosts();
         for (int done = 0; done < PER_SLICE; done += PER_PASS) {
             for (AccountId account : accounts(slice, PER_PASS)) {
                 positions.expect(account, ModSeq.ZERO);

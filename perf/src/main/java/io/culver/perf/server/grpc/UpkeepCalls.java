@@ -20,7 +20,7 @@ public record UpkeepCalls(Channel channel, AccountId account) {
 
     public void sweep() {
         var request = SweepRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
-        var _ = SweepingGrpc.newBlockingStub(channel).withDeadlineAfter(DEADLINE).sweep(request);
+        SweepingGrpc.newBlockingStub(channel).withDeadlineAfter(DEADLINE).sweep(request);
     }
 
     /** The loss of which the index must be purged now. */

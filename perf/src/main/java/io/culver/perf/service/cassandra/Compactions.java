@@ -118,7 +118,7 @@ public final class Compactions {
         subjects.forEach(it -> it.table().deleteHalf());
         settle();
         add("on disk after half is deleted", it -> it.mebibytes(node, "LiveDiskSpaceUsed"));
-        var _ = node.nodetool("garbagecollect " + CompactedTable.KEYSPACE);
+        node.nodetool("garbagecollect " + CompactedTable.KEYSPACE);
         settle();
         add("on disk after garbagecollect", it -> it.mebibytes(node, "LiveDiskSpaceUsed"));
     }

@@ -49,7 +49,7 @@ public record SharedTransport(Optional<Certificates> certificates, List<Network>
                 .addLast(
                         new ProxyHeaderDecoder(
                                 connection, balancer, TIMEOUTS.clientHello(), onHeader));
-        var _ = connection.read();
+        connection.read();
     }
 
     private Client client(ProxyHeader header, InetSocketAddress balancer) {

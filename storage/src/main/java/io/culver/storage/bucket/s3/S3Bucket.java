@@ -1,5 +1,6 @@
 package io.culver.storage.bucket.s3;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.Octets;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
@@ -72,7 +73,7 @@ public final class S3Bucket implements Bucket {
         var body =
                 RequestBody.fromContentProvider(
                         () -> stream(pieces), length, "application/octet-stream");
-        var _ = call(() -> clients.writing().putObject(request, body));
+        call(() -> clients.writing().putObject(request, body));
     }
 
     private static InputStream stream(List<Octets> pieces) {
@@ -176,20 +177,18 @@ public final class S3Bucket implements Bucket {
 
     @Override
     public void delete(String object) {
-        var _ =
-                call(() -> {
-                    try {
-                        return Optional.of(
-                                clients.writing()
-                                        .deleteObject(
-                                                it -> it.bucket(config.bucket()).key(object)));
-                    } catch (S3Exception e) {
-                        if (code(e).equals("NoSuchKey")) {
-                            return Optional.empty();
-                        }
-                        throw e;
-                    }
-                });
+        call(() -> {
+            try {
+                return Optional.of(
+                        clients.writing()
+                                .deleteObject(it -> it.bucket(config.bucket()).key(object)));
+            } catch (S3Exception e) {
+                if (code(e).equals("NoSuchKey")) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
+        });
     }
 
     @Override
@@ -230,6 +229,7 @@ public final class S3Bucket implements Bucket {
         });
     }
 
+    @CanIgnoreReturnValue
     private <T> T call(Supplier<T> request) {
         try {
             return request.get();

@@ -49,15 +49,13 @@ public final class AccountKeys {
 
     /** Encrypts the key with the operator's first one, if it is not. */
     public void reseal(AccountId account) {
-        var _ =
-                records.changeKey(
-                        account,
-                        stored ->
-                                stored.map(it ->
-                                        operator.isCurrent(it, place(account))
-                                                ? it
-                                                : operator.seal(
-                                                        open(account, it), place(account))));
+        records.changeKey(
+                account,
+                stored ->
+                        stored.map(it ->
+                                operator.isCurrent(it, place(account))
+                                        ? it
+                                        : operator.seal(open(account, it), place(account))));
     }
 
     /** Whether the account's mail needs a key that is not the operator's first. */

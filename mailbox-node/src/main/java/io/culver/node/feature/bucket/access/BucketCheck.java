@@ -193,7 +193,7 @@ final class BucketCheck {
             boolean isNew = haveLast || own.tokens().isEmpty() || depth == Depth.ADOPTING;
             long token = isNew ? random.nextLong() : own.tokens().getLast();
             if (isNew) {
-                var _ = records.changeInstallation(it -> it.withToken(token, now, keep));
+                records.changeInstallation(it -> it.withToken(token, now, keep));
             }
             for (Bucket bucket : buckets) {
                 var _ =
@@ -205,7 +205,7 @@ final class BucketCheck {
             }
         }
         if (own.buckets() != buckets.size() || own.isCopy()) {
-            var _ = records.changeInstallation(it -> it.withBuckets(buckets.size()).asCopy(false));
+            records.changeInstallation(it -> it.withBuckets(buckets.size()).asCopy(false));
         }
     }
 

@@ -62,7 +62,7 @@ public final class KeyDeleter implements ContentDeleter {
         Set<EmailId> gone = Set.copyOf(emails);
         for (long partition : emails.stream().map(Label::partition).distinct().toList()) {
             try {
-                var _ = records.changeLabel(account, partition, it -> it.without(gone::contains));
+                records.changeLabel(account, partition, it -> it.without(gone::contains));
             } catch (MailException failure) {
                 // Visits report a damaged label. It must not freeze the account, as a damaged log
                 // does.

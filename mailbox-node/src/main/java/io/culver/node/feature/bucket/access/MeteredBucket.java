@@ -1,5 +1,6 @@
 package io.culver.node.feature.bucket.access;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.Octets;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketPolicy;
@@ -54,15 +55,15 @@ final class MeteredBucket implements Bucket {
     }
 
     private void run(String method, Runnable request) {
-        var _ =
-                call(
-                        method,
-                        () -> {
-                            request.run();
-                            return true;
-                        });
+        call(
+                method,
+                () -> {
+                    request.run();
+                    return true;
+                });
     }
 
+    @CanIgnoreReturnValue
     private <T> T call(String method, Supplier<T> request) {
         Timer.Sample sample = Timer.start(meters);
         String result = "failed";

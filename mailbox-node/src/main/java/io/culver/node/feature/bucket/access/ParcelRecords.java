@@ -1,5 +1,6 @@
 package io.culver.node.feature.bucket.access;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.store.ParcelRows;
 import io.culver.mailbox.store.ParcelRows.Stored;
@@ -53,6 +54,7 @@ public final class ParcelRecords {
     }
 
     /** Returns the label as it is after the change. */
+    @CanIgnoreReturnValue
     public Label changeLabel(AccountId account, long partition, UnaryOperator<Label> change) {
         return change(
                         account,
@@ -127,6 +129,7 @@ public final class ParcelRecords {
         return find(account, KEY, ParcelCodec.KEY);
     }
 
+    @CanIgnoreReturnValue
     Optional<Octets> changeKey(AccountId account, UnaryOperator<Optional<Octets>> change) {
         return change(account, KEY, ParcelCodec.KEY, change);
     }
@@ -142,14 +145,13 @@ public final class ParcelRecords {
     /** Writes only if the schedule changes. */
     public void changeSchedule(AccountId account, UnaryOperator<Schedule> change) {
         try {
-            var _ =
-                    change(
-                            account,
-                            SCHEDULE,
-                            ParcelCodec.SCHEDULE,
-                            it ->
-                                    Optional.of(change.apply(it.orElse(Schedule.NEW)))
-                                            .filter(next -> !next.equals(Schedule.NEW)));
+            change(
+                    account,
+                    SCHEDULE,
+                    ParcelCodec.SCHEDULE,
+                    it ->
+                            Optional.of(change.apply(it.orElse(Schedule.NEW)))
+                                    .filter(next -> !next.equals(Schedule.NEW)));
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.CORRUPTION);
             setSchedule(account, change.apply(Schedule.NEW));
@@ -197,6 +199,7 @@ public final class ParcelRecords {
      * Returns the record as it is after the change. Fails with {@code UNAVAILABLE} if there is
      * none.
      */
+    @CanIgnoreReturnValue
     public Installation changeInstallation(UnaryOperator<Installation> change) {
         return change(NO_ACCOUNT, INSTALLATION, ParcelCodec.INSTALLATION, it -> it.map(change))
                 .orElseThrow(() ->
@@ -227,6 +230,7 @@ public final class ParcelRecords {
                         next.map(it -> codec.encode(it, account, number)));
     }
 
+    @CanIgnoreReturnValue
     private <T> Optional<T> change(
             AccountId account,
             long number,

@@ -80,13 +80,9 @@ final class Packer {
                                                 it))
                         .collect(Collectors.toSet());
         if (!deleted.isEmpty()) {
-            var _ =
-                    environment
-                            .records()
-                            .changeLabel(
-                                    visit.account(),
-                                    partition,
-                                    it -> it.without(deleted::contains));
+            environment
+                    .records()
+                    .changeLabel(visit.account(), partition, it -> it.without(deleted::contains));
         }
         pack(visit, parcel.emails(), Optional.of(parcel.id()));
     }
@@ -166,7 +162,7 @@ final class Packer {
             }
         }
         Parcel written = writer.finish();
-        var _ = environment.records().changeLabel(account, partition, it -> it.written(written));
+        environment.records().changeLabel(account, partition, it -> it.written(written));
         visit.tally().add(Tally.Kind.WRITTEN, written.messages().size());
         if (!written.messages().isEmpty()) {
             environment.watch().succeeded();
@@ -177,13 +173,9 @@ final class Packer {
     private void withdraw(AccountId account, long partition, UUID id, RuntimeException cause) {
         boolean isInterrupted = Thread.interrupted();
         try {
-            var _ =
-                    environment
-                            .records()
-                            .changeLabel(
-                                    account,
-                                    partition,
-                                    it -> it.dropping(id, Parcel.Stage.PLANNED));
+            environment
+                    .records()
+                    .changeLabel(account, partition, it -> it.dropping(id, Parcel.Stage.PLANNED));
         } catch (MailException e) {
             cause.addSuppressed(e);
         } finally {

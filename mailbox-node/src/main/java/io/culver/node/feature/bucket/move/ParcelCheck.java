@@ -90,17 +90,14 @@ final class ParcelCheck {
                 label ->
                         label.changing(parcel.id(), Parcel.Stage.WRITTEN, keepLiving)
                                 .installing(parcel.id(), environment.now());
-        var _ = environment.records().changeLabel(account, partition, install);
+        environment.records().changeLabel(account, partition, install);
     }
 
     private void drop(AccountId account, long partition, Parcel parcel) {
-        var _ =
-                environment
-                        .records()
-                        .changeLabel(
-                                account,
-                                partition,
-                                it -> it.dropping(parcel.id(), Parcel.Stage.WRITTEN));
+        environment
+                .records()
+                .changeLabel(
+                        account, partition, it -> it.dropping(parcel.id(), Parcel.Stage.WRITTEN));
     }
 
     /**

@@ -170,13 +170,10 @@ final class RowDeletion {
             }
         }
         Stage reached = slimming.isPresent() ? Stage.SLIM : Stage.ALONE;
-        var _ =
-                environment
-                        .records()
-                        .changeLabel(
-                                account,
-                                partition,
-                                stored -> endLease(stored, parcel, until, reached));
+        environment
+                .records()
+                .changeLabel(
+                        account, partition, stored -> endLease(stored, parcel, until, reached));
         visit.tally().add(Tally.Kind.FREED, named.size());
     }
 

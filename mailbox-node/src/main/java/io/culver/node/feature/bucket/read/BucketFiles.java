@@ -77,11 +77,10 @@ final class BucketFiles implements LargeFiles {
                             environment.random()));
         }
         try {
-            var _ =
-                    Step.elsewhere(() -> {
-                        environment.buckets().getFirst().put(object(account, blob, offset), chunks);
-                        return true;
-                    });
+            Step.elsewhere(() -> {
+                environment.buckets().getFirst().put(object(account, blob, offset), chunks);
+                return true;
+            });
         } catch (BucketException e) {
             environment.watch().failed(e);
             throw BucketReads.unavailable();
@@ -95,12 +94,11 @@ final class BucketFiles implements LargeFiles {
         long end = Math.min(range.end(), size.octets());
         for (long at = range.offset(); at < end; at += CHUNK) {
             if (at % PIECE == 0 && at + PIECE < end) {
-                var _ =
-                        ranges.cover(
-                                List.of(
-                                        piece(account, blob, size, at),
-                                        piece(account, blob, size, at + PIECE)),
-                                0);
+                ranges.cover(
+                        List.of(
+                                piece(account, blob, size, at),
+                                piece(account, blob, size, at + PIECE)),
+                        0);
             }
             sink.accept(chunk(account, blob, size, at));
         }

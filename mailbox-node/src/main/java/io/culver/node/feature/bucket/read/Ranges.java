@@ -1,5 +1,6 @@
 package io.culver.node.feature.bucket.read;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.work.Step;
 import io.culver.model.MailException;
@@ -82,6 +83,7 @@ final class Ranges {
      *
      * @param bucket the index of the one that is asked first
      */
+    @CanIgnoreReturnValue
     Map<Extent, Range> cover(Collection<Extent> wanted, int bucket) {
         List<Range> begun = new ArrayList<>();
         Map<Extent, Range> covering = cover(wanted, bucket, begun);

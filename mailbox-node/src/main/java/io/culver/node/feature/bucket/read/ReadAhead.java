@@ -70,7 +70,7 @@ final class ReadAhead {
             if (next % ObjectLimits.REQUEST_CHUNKS == 0
                     && next < chunk.location().message().chunks()
                     && reads.isIdle()) {
-                var _ = ranges.cover(List.of(chunk.location().around(next)), 0);
+                ranges.cover(List.of(chunk.location().around(next)), 0);
             }
         }
         LongSummaryStatistics emails =
@@ -126,7 +126,7 @@ final class ReadAhead {
                 next.ifPresent(extents::add);
                 octets += next.map(Extent::length).orElse(0);
             }
-            var _ = ranges.cover(extents, 0);
+            ranges.cover(extents, 0);
         } catch (MailException _) {
             // The download fails in the same way when it gets there.
         } finally {

@@ -1,5 +1,6 @@
 package io.culver.node.feature.hold.evidence;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Entry;
@@ -74,17 +75,17 @@ final class WholePast {
     /** Passes on each change once, oldest first. */
     void history(Consumer<AccountHistory.Line> out) {
         var last = new AtomicLong();
-        var _ =
-                replay((before, seq, entry) -> {
-                    if (seq.value() > last.get()) {
-                        last.set(seq.value());
-                        var at = new PastChange(before, seq, entry);
-                        out.accept(AccountHistory.line(at, authors.of(at)));
-                    }
-                    return true;
-                });
+        replay((before, seq, entry) -> {
+            if (seq.value() > last.get()) {
+                last.set(seq.value());
+                var at = new PastChange(before, seq, entry);
+                out.accept(AccountHistory.line(at, authors.of(at)));
+            }
+            return true;
+        });
     }
 
+    @CanIgnoreReturnValue
     private Optional<AccountState> replay(PastVisitor visitor) {
         var upToEnd =
                 new PastVisitor() {

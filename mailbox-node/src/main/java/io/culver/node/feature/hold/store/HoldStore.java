@@ -1,5 +1,6 @@
 package io.culver.node.feature.hold.store;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.CoreSections;
@@ -59,6 +60,7 @@ public record HoldStore(Registry registry, LogPositions positions, Clock clock) 
      * Adds, changes or ends one hold atomically, and returns it. With the last hold, the account's
      * row goes.
      */
+    @CanIgnoreReturnValue
     public Optional<Hold> change(
             AccountId account, String matter, UnaryOperator<Optional<Hold>> change) {
         UnaryOperator<Optional<Holds>> ofRow =
@@ -88,9 +90,7 @@ public record HoldStore(Registry registry, LogPositions positions, Clock clock) 
      * Releases are lost.
      */
     public void mendIfDamaged(AccountId account, Hold added) {
-        var _ =
-                tableOf(account)
-                        .replaceIfDamaged(account.toString(), () -> rebuilt(account, added));
+        tableOf(account).replaceIfDamaged(account.toString(), () -> rebuilt(account, added));
     }
 
     private Holds rebuilt(AccountId account, Hold added) {
@@ -121,7 +121,7 @@ public record HoldStore(Registry registry, LogPositions positions, Clock clock) 
         }
         positions.markHolds();
         for (Hold hold : holds) {
-            var _ = change(account, hold.matter(), stored -> Optional.of(merged(stored, hold)));
+            change(account, hold.matter(), stored -> Optional.of(merged(stored, hold)));
         }
         holds.forEach(it -> index(account, it));
     }
@@ -200,7 +200,7 @@ public record HoldStore(Registry registry, LogPositions positions, Clock clock) 
 
     /** Does nothing if the matter does not list the account. */
     public void changeMember(Matter matter, AccountId account, UnaryOperator<Member> change) {
-        var _ = members(matter).update(account.toString(), row -> row.map(change));
+        members(matter).update(account.toString(), row -> row.map(change));
     }
 
     public MatterActions actions(Matter matter) {
@@ -224,7 +224,7 @@ public record HoldStore(Registry registry, LogPositions positions, Clock clock) 
         keys(HoldSections.ACTIONS, matter).forEach(actions::delete);
         matters().delete(matter);
         if (!accounts(matter).isEmpty()) {
-            var _ = matters().open(matter); // an account was added meanwhile
+            matters().open(matter); // an account was added meanwhile
         }
     }
 }

@@ -64,7 +64,7 @@ public final class MatterActions {
     public void forget(Set<String> accounts, Consumer<StoredFile> delete) {
         for (Map.Entry<String, MatterAction> row : rows.all()) {
             row.getValue().file().ifPresent(delete);
-            var _ = rows.update(row.getKey(), stored -> stored.map(it -> it.without(accounts)));
+            rows.update(row.getKey(), stored -> stored.map(it -> it.without(accounts)));
         }
     }
 }

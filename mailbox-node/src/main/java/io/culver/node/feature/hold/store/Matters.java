@@ -1,5 +1,6 @@
 package io.culver.node.feature.hold.store;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.Registry;
 import io.culver.model.DomainName;
 import io.culver.model.MailError;
@@ -30,6 +31,7 @@ public final class Matters {
     }
 
     /** Adds a matter unless the name is taken. Returns the one that has the name. */
+    @CanIgnoreReturnValue
     public Matter open(Matter wanted) {
         return rows.update(position(wanted.name()), row -> row.or(() -> Optional.of(wanted)))
                 .orElseThrow();
@@ -47,10 +49,11 @@ public final class Matters {
     /**
      * Stores a matter as one of the installation. If another has its name, the id is added to it.
      */
+    @CanIgnoreReturnValue
     Matter adopt(Matter matter) {
         for (MatterName name :
                 List.of(matter.name().withoutDomain(), matter.name().withId(matter.id()))) {
-            var _ = rows.deleteIfDamaged(position(name));
+            rows.deleteIfDamaged(position(name));
             Matter stored = open(new Matter(matter.id(), name, matter.opened()));
             if (stored.id().equals(matter.id())) {
                 return stored;
@@ -66,7 +69,7 @@ public final class Matters {
      */
     public void takeFrom(DomainName domain) {
         for (Matter matter : in(domain)) {
-            var _ = adopt(matter);
+            adopt(matter);
             delete(matter);
         }
     }
@@ -90,9 +93,6 @@ public final class Matters {
     }
 
     public void delete(Matter matter) {
-        var _ =
-                rows.update(
-                        position(matter.name()),
-                        row -> row.filter(it -> !it.id().equals(matter.id())));
+        rows.update(position(matter.name()), row -> row.filter(it -> !it.id().equals(matter.id())));
     }
 }

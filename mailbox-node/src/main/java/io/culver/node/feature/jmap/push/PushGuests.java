@@ -227,7 +227,7 @@ public final class PushGuests {
         if (!hasNewSuffix && before.filter(it -> !it.until.isBefore(guest.until)).isPresent()) {
             return true;
         }
-        var _ = table.deleteIfDamaged(account.toString()); // guests enter again
+        table.deleteIfDamaged(account.toString()); // guests enter again
         Listed after =
                 table.update(account.toString(), row -> Optional.of(with(row, guest)))
                         .orElseThrow();

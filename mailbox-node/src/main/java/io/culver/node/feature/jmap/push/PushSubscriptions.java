@@ -1,5 +1,6 @@
 package io.culver.node.feature.jmap.push;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.model.AccountId;
@@ -80,6 +81,7 @@ public final class PushSubscriptions {
      * @param edit changes the lists of a copy in place; is called again if another change came
      *     first
      */
+    @CanIgnoreReturnValue
     private List<StoredPush> change(AccountId account, Consumer<Row> edit) {
         List<StoredPush> before = new ArrayList<>();
         Consumer<Row> remembering =
@@ -185,7 +187,7 @@ public final class PushSubscriptions {
         var push =
                 new StoredPush(
                         terms, target, login.credential(), code, contact(login), Optional.empty());
-        var _ = change(login.account(), row -> addWithinLimits(row, push));
+        change(login.account(), row -> addWithinLimits(row, push));
         verifications.begin(login.account(), push);
         return terms;
     }
@@ -220,7 +222,7 @@ public final class PushSubscriptions {
      */
     public PushSubscription update(Identity login, PushSubscription given) {
         PushSubscription terms = bounded(login, given.id(), given);
-        var _ = change(login.account(), row -> replaceTerms(row, login, terms));
+        change(login.account(), row -> replaceTerms(row, login, terms));
         return terms;
     }
 
@@ -283,7 +285,7 @@ public final class PushSubscriptions {
     }
 
     void remove(AccountId account, Predicate<StoredPush> which) {
-        var _ = change(account, row -> row.subscriptions.removeIf(which));
+        change(account, row -> row.subscriptions.removeIf(which));
     }
 
     /**

@@ -27,11 +27,8 @@ public record SentCounts(Registry registry, int perHour) {
     /** A negative number takes back what was added for that time. Fails with {@code rateLimit}. */
     void add(AccountId account, int recipients, Instant time) {
         Instant minute = time.truncatedTo(ChronoUnit.MINUTES);
-        var _ =
-                table(account)
-                        .update(
-                                account.toString(),
-                                row -> Optional.of(plus(row, minute, recipients)));
+        table(account)
+                .update(account.toString(), row -> Optional.of(plus(row, minute, recipients)));
     }
 
     /**

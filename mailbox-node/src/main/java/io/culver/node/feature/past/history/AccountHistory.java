@@ -105,7 +105,7 @@ public final class AccountHistory {
      */
     public void list(AccountId account, ChangeFilter filter, Consumer<Line> out) {
         AccountOwner owner = owners.owner(account);
-        var _ = owner.replay(filter.since(), writer(owner, filter, out, () -> false));
+        owner.replay(filter.since(), writer(owner, filter, out, () -> false));
     }
 
     /** As {@link #list}, but at most {@code limit} changes, which follow the one {@code after}. */
@@ -115,7 +115,7 @@ public final class AccountHistory {
         List<Line> lines = new ArrayList<>();
         PastVisitor writer = writer(owner, filter, lines::add, () -> lines.size() == limit);
         if (after.isEmpty()) {
-            var _ = owner.replay(filter.since(), writer);
+            owner.replay(filter.since(), writer);
         } else {
             var near = Optional.ofNullable(bookmarks.getIfPresent(account));
             bookmarks.put(account, owners.follow(account, after.get(), near, writer));
@@ -136,12 +136,11 @@ public final class AccountHistory {
                     }
                 };
         PastVisitor writer = writer(owner, filter, keepLatest, () -> false);
-        var _ =
-                owner.replay(
-                        filter.since(),
-                        (state, seq, entry) ->
-                                before.map(it -> it.isAfter(seq)).orElse(true)
-                                        && writer.visit(state, seq, entry));
+        owner.replay(
+                filter.since(),
+                (state, seq, entry) ->
+                        before.map(it -> it.isAfter(seq)).orElse(true)
+                                && writer.visit(state, seq, entry));
         return List.copyOf(lines);
     }
 

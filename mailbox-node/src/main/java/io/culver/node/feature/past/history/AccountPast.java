@@ -108,7 +108,7 @@ public final class AccountPast {
                 new DeviceActivity(
                         since.orElseGet(() -> owner.kept().since()),
                         new Authors(owner.current(), groups));
-        var _ = owner.replay(since, activity);
+        owner.replay(since, activity);
         return activity.devices();
     }
 

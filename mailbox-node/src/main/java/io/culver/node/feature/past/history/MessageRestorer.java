@@ -172,7 +172,7 @@ final class MessageRestorer {
     /** Halves the request if it is too large for one entry. */
     private void setSeen(Actor user, Request.RestoreSeen request) {
         try {
-            var _ = owner.execute(Attempt.first(newOp()), user, request);
+            owner.execute(Attempt.first(newOp()), user, request);
         } catch (MailException refusal) {
             if (refusal.error() != MailError.LIMIT || request.uids().size() == 1) {
                 throw refusal;
@@ -240,7 +240,7 @@ final class MessageRestorer {
     }
 
     void execute(Request request) {
-        var _ = owner.execute(newOp(), request);
+        owner.execute(newOp(), request);
     }
 
     private <A extends Answer> A execute(Request request, Class<A> answer) {

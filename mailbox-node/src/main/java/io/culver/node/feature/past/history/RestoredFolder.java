@@ -58,9 +58,9 @@ record RestoredFolder(MailboxName name, Optional<SpecialUse> use, AccessControlL
     }
 
     private void createWith(List<Request> rights, OpenCommit commit) {
-        var _ = commit.add(new Request.CreateMailbox(name, use));
+        commit.add(new Request.CreateMailbox(name, use));
         rights.forEach(commit::add);
-        var _ = commit.add(new Request.Subscribe(name));
+        commit.add(new Request.Subscribe(name));
     }
 
     /**
@@ -69,8 +69,8 @@ record RestoredFolder(MailboxName name, Optional<SpecialUse> use, AccessControlL
      */
     private void createPrivate(OpenCommit commit) {
         var top = new MailboxName("restoring-" + commit.hash().value());
-        var _ = commit.add(new Request.CreateMailbox(top, use));
-        var _ = commit.add(new Request.RenameMailbox(top, name));
+        commit.add(new Request.CreateMailbox(top, use));
+        commit.add(new Request.RenameMailbox(top, name));
     }
 
     /** Negative rights come first. */

@@ -1,5 +1,6 @@
 package io.culver.node.feature.past.timeline;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.SelectedRows;
 import io.culver.mailbox.limits.MailboxLimit;
@@ -110,6 +111,7 @@ final class Bursts {
     }
 
     /** Adds a step to its burst, and returns that; absent if the step is of no interest. */
+    @CanIgnoreReturnValue
     Optional<Burst> add(PastChange at, Step made, List<SelectedRows> rows, EmailSet emails) {
         if (at.time().isBefore(since)) {
             return Optional.empty();

@@ -1,5 +1,6 @@
 package io.culver.node.feature.past.timeline;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.domain.DiscardedMail;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Messages;
@@ -90,7 +91,7 @@ final class Detector implements MailVisitor {
             returns.appeared(at, it.id(), name);
             if (whole.discards()) {
                 Step step = Step.of(at, Kind.MAILBOX_RENAMED, it).into(name, bin);
-                var _ = bursts.add(at, step, it.messages().all(), EmailSet.of(it.messages()));
+                bursts.add(at, step, it.messages().all(), EmailSet.of(it.messages()));
             } else if (whole.rescues()) {
                 returns.arrived(at, Optional.of(it), it.id(), name, EmailSet.of(it.messages()));
             }
@@ -98,7 +99,7 @@ final class Detector implements MailVisitor {
         if (!whole.discards()) {
             List<SelectedRows> rows =
                     tree.stream().flatMap(it -> it.messages().all().stream()).toList();
-            var _ = bursts.add(at, whole, rows, EmailSet.of(rows));
+            bursts.add(at, whole, rows, EmailSet.of(rows));
         }
     }
 
@@ -129,7 +130,7 @@ final class Detector implements MailVisitor {
                 returns.arrived(at, Optional.empty(), mailbox.id(), mailbox.name(), restored);
             }
             if (at.entry().origin() instanceof Origin.Operator) {
-                var _ = bursts.add(at, Step.of(at, Kind.RESTORED, mailbox), List.of(), restored);
+                bursts.add(at, Step.of(at, Kind.RESTORED, mailbox), List.of(), restored);
             }
         }
     }
@@ -171,9 +172,9 @@ final class Detector implements MailVisitor {
         step = step.with(step.key().to(target));
         var rest = new Rest(at, rows, emails);
         if (step.to().equals(Optional.of(SpecialUse.TRASH))) {
-            var _ = rest.take(step.with(Cause.DRAFT), drafts.among(at, source, rows, emails));
+            rest.take(step.with(Cause.DRAFT), drafts.among(at, source, rows, emails));
         }
-        var _ = rest.takeAll(step);
+        rest.takeAll(step);
     }
 
     @Override
@@ -184,10 +185,10 @@ final class Detector implements MailVisitor {
         if (change.applyTo(Flags.NONE).contains(Flag.DELETED)) {
             halfMoves.marked(at, mailbox, uids);
             crossings.marked(at, mailbox, rows);
-            var _ = reuploads.marked(at, mailbox, rows, everDeleted);
+            reuploads.marked(at, mailbox, rows, everDeleted);
             bursts.unmark(at, mailbox, emails);
             emails.removeAll(drafts.among(at, mailbox, rows, emails));
-            var _ = new Rest(at, rows, emails).takeAll(Step.of(at, Kind.MARKED, mailbox));
+            new Rest(at, rows, emails).takeAll(Step.of(at, Kind.MARKED, mailbox));
             return;
         }
         if (!change.applyTo(Flags.of(Flag.DELETED)).contains(Flag.DELETED)) {
@@ -197,7 +198,7 @@ final class Detector implements MailVisitor {
         }
         if (change.isReplacement() || !change.flags().isEmpty()) {
             Step step = Step.of(at, Kind.FLAGGED, mailbox);
-            var _ = bursts.add(at, step.with(step.key().with(change)), rows, emails);
+            bursts.add(at, step.with(step.key().with(change)), rows, emails);
         }
     }
 
@@ -217,7 +218,7 @@ final class Detector implements MailVisitor {
         noteDeleted(at, mailbox, emails);
         Step step = Step.of(at, Kind.DELETED, mailbox);
         var rest = new Rest(at, rows, emails);
-        var _ = rest.take(step.with(Cause.DRAFT), drafts.among(at, mailbox, rows, emails));
+        rest.take(step.with(Cause.DRAFT), drafts.among(at, mailbox, rows, emails));
         for (Crossings.Move it : crossings.expunged(at, mailbox, rows)) {
             returns.wentAbroad(at, mailbox, it.originals());
             Step abroad = step.with(step.key().to(it.target())).into(it.name(), Optional.empty());
@@ -226,9 +227,9 @@ final class Detector implements MailVisitor {
         List<UploadMove> moves = reuploads.expunged(at, mailbox, rows, everDeleted);
         EmailSet replaced = UploadMove.originals(moves, Optional.empty());
         returns.wentAbroad(at, mailbox, replaced);
-        var _ = rest.take(step.with(Cause.DRAFT), replaced);
+        rest.take(step.with(Cause.DRAFT), replaced);
         Returns.Trashed trashed = returns.deleted(at, mailbox, rest.emails);
-        var _ = rest.take(step.with(Cause.EMPTYING), trashed.recent());
+        rest.take(step.with(Cause.EMPTYING), trashed.recent());
         rest.takeAll(at.isExpiryIn(mailbox) ? step.with(Cause.EXPIRY) : step)
                 .ifPresent(it -> it.excused.addAll(trashed.all()));
         excuse(uploadedToTrash.intersect(emails));
@@ -279,6 +280,7 @@ final class Detector implements MailVisitor {
             this.emails = emails;
         }
 
+        @CanIgnoreReturnValue
         Optional<Burst> take(Step step, EmailSet some) {
             EmailSet taken = some.isEmpty() ? some : some.intersect(emails);
             if (taken.isEmpty()) {
@@ -288,6 +290,7 @@ final class Detector implements MailVisitor {
             return bursts.add(at, step, rows, taken);
         }
 
+        @CanIgnoreReturnValue
         Optional<Burst> takeAll(Step step) {
             return emails.isEmpty() ? Optional.empty() : bursts.add(at, step, rows, emails);
         }

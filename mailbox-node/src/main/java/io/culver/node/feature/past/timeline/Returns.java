@@ -1,5 +1,6 @@
 package io.culver.node.feature.past.timeline;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.DiscardedMail;
 import io.culver.mailbox.domain.MailboxState;
@@ -132,7 +133,7 @@ final class Returns {
         for (Burst it : others) {
             if (it.step.from().isPresent()) {
                 // What happened to them in Trash or Junk is over, too.
-                var _ = close(at, it, undiscarded);
+                close(at, it, undiscarded);
             }
             strayed(at, it, name, emails.minus(found));
         }
@@ -165,7 +166,7 @@ final class Returns {
     private void strayed(PastChange at, Burst burst, MailboxName name, EmailSet emails) {
         Optional<SpecialUse> bin = DiscardedMail.kindOf(at.before(), name);
         if (burst.step.deletes()) {
-            var _ = close(at, burst, emails);
+            close(at, burst, emails);
         } else if (bin.isEmpty() || (bin.get() == SpecialUse.JUNK && burst.step.trashes())) {
             rescue(at, burst, emails);
         }
@@ -193,7 +194,7 @@ final class Returns {
                 it.emails.removeAll(it.open.intersect(emails));
                 it.open.removeAll(emails);
             } else {
-                var _ = close(at, it, emails);
+                close(at, it, emails);
             }
         }
     }
@@ -201,7 +202,7 @@ final class Returns {
     /** Messages have come back from another account, with new ids. */
     void cameBack(PastChange at, EmailSet emails) {
         for (Burst it : awaiting(emails)) {
-            var _ = close(at, it, emails);
+            close(at, it, emails);
         }
     }
 
@@ -216,7 +217,7 @@ final class Returns {
         var trashed = new Trashed(new EmailSet(), new EmailSet());
         for (Burst it : awaiting(emails)) {
             if (it.kind() == Kind.RESTORED && it.place().equals(mailbox.id())) {
-                var _ = close(at, it, emails);
+                close(at, it, emails);
             } else if (it.step.trashes() && isBinOf(at, it, mailbox)) {
                 EmailSet own = it.open.intersect(emails).minus(it.rescued).minus(it.excused);
                 it.emptied.addAll(own);
@@ -246,7 +247,7 @@ final class Returns {
                 FlagChange earlier = it.key.flags().orElseThrow();
                 Flags after = change.applyTo(earlier.applyTo(Flags.NONE));
                 if (!earlier.applyTo(after).equals(after)) {
-                    var _ = close(at, it, emails);
+                    close(at, it, emails);
                 }
             }
         }
@@ -265,7 +266,7 @@ final class Returns {
                 continue;
             }
             if (it.isSelected || it.isUndoneBy(at)) {
-                var _ = close(at, it, emails);
+                close(at, it, emails);
             } else {
                 it.emails.removeAll(it.undos.isEmpty() ? emails : it.open.intersect(emails));
                 it.open.removeAll(emails);
@@ -278,6 +279,7 @@ final class Returns {
     }
 
     /** Returns those of the messages that were open. */
+    @CanIgnoreReturnValue
     private EmailSet close(PastChange at, Burst burst, EmailSet emails) {
         EmailSet back = burst.open.intersect(emails);
         if (!back.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.culver.node.feature.past.timeline;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.domain.DiscardedMail;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
@@ -76,6 +77,7 @@ final class Reuploads {
      *
      * @param everDeleted these uploads replace nothing any more
      */
+    @CanIgnoreReturnValue
     List<UploadMove> marked(
             PastChange at, MailboxState mailbox, List<SelectedRows> rows, EmailSet everDeleted) {
         if (uploads.isEmpty()) {
@@ -103,7 +105,7 @@ final class Reuploads {
     /** The moves that end with this expunge. */
     List<UploadMove> expunged(
             PastChange at, MailboxState mailbox, List<SelectedRows> rows, EmailSet everDeleted) {
-        var _ = marked(at, mailbox, rows, everDeleted);
+        marked(at, mailbox, rows, everDeleted);
         List<UploadMove> moves = new ArrayList<>();
         for (Half it : halves(at, mailbox, NewMessage.stream(rows))) {
             UploadMove move = marked.remove(new Place(mailbox.id(), it.message.email()));

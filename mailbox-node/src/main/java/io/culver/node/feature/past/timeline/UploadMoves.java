@@ -41,10 +41,10 @@ public final class UploadMoves implements MailVisitor {
     public static UploadMoves since(Instant time, AccountOwner owner, MessageStore messages) {
         var moves = new UploadMoves(new Reuploads(owner.account(), new Lookalikes(messages)));
         try {
-            var _ = owner.replay(Optional.of(time.minus(PastLimits.LOSS_PAUSE)), moves);
+            owner.replay(Optional.of(time.minus(PastLimits.LOSS_PAUSE)), moves);
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.CANNOT);
-            var _ = owner.replay(Optional.empty(), moves); // the past begins later
+            owner.replay(Optional.empty(), moves); // the past begins later
         }
         return moves;
     }

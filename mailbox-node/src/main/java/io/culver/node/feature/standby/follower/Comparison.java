@@ -58,20 +58,18 @@ public record Comparison(StandbyNode node) {
         Primary primary = node.primary();
         node.records().keys(slices, keys -> compare(primary, keys, before.isCompared()));
         primary.keys(slices, keys -> compare(primary, keys, before.isCompared()));
-        var _ =
-                node.rows()
-                        .advance(it -> {
-                            List<Completeness.Cursor> cursors = new ArrayList<>(it.cursors());
-                            due.forEach(part ->
-                                    cursors.set(
-                                            part,
-                                            new Completeness.Cursor(
-                                                    before.cursors().get(part).steps() + 1, now)));
-                            return it.epoch() == before.epoch()
-                                    ? new Completeness(
-                                            it.epoch(), it.parts(), cursors, it.trouble())
-                                    : it;
-                        });
+        node.rows()
+                .advance(it -> {
+                    List<Completeness.Cursor> cursors = new ArrayList<>(it.cursors());
+                    due.forEach(part ->
+                            cursors.set(
+                                    part,
+                                    new Completeness.Cursor(
+                                            before.cursors().get(part).steps() + 1, now)));
+                    return it.epoch() == before.epoch()
+                            ? new Completeness(it.epoch(), it.parts(), cursors, it.trouble())
+                            : it;
+                });
         return true;
     }
 

@@ -150,7 +150,7 @@ final class ContentCopy {
                 store.messages().put(account, piece.email(), meta);
             });
         }
-        var _ = replies.add(piece.email(), meta);
+        replies.add(piece.email(), meta);
         wanted.remove(piece.email());
         hasStored = true;
     }

@@ -1,5 +1,6 @@
 package io.culver.node.feature.standby.follower;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.standby.link.FormerPrimary;
@@ -39,6 +40,7 @@ public record FormerSites(StandbyNode node) {
         return node.here().formers();
     }
 
+    @CanIgnoreReturnValue
     private Site requirePrimary() {
         return node.here()
                 .site()
@@ -71,16 +73,16 @@ public record FormerSites(StandbyNode node) {
             found = found.with(FormerPrimary.Standing.DUE, node.now());
             known().merge(List.of(found));
         }
-        var _ = old.steer(Primary.Action.SETTLE, "");
+        old.steer(Primary.Action.SETTLE, "");
         learn(old.formerPrimaries(Optional.empty(), List.of()), Instant.MIN);
         return found;
     }
 
     /** Records at both sites that all is rescued. The old site may then follow. */
     public void close(FormerPrimary rescued) {
-        var _ = requirePrimary();
+        requirePrimary();
         Primary old = node.former(rescued.site());
-        var _ = old.steer(Primary.Action.RESCUED, "");
+        old.steer(Primary.Action.RESCUED, "");
         inherit(old, rescued.site());
     }
 
@@ -172,7 +174,7 @@ public record FormerSites(StandbyNode node) {
      * @param id absent for all
      */
     public List<FormerPrimary> giveUp(Optional<String> id) {
-        var _ = requirePrimary();
+        requirePrimary();
         List<FormerPrimary> chosen =
                 known().all().stream()
                         .filter(it -> it.standing() != FormerPrimary.Standing.RESCUED)
@@ -241,7 +243,7 @@ public record FormerSites(StandbyNode node) {
 
     private static void call(Supplier<Primary> old, Primary.Action action, String argument) {
         try {
-            var _ = old.get().steer(action, argument);
+            old.get().steer(action, argument);
         } catch (LinkFailure | MailException away) {
             log.atDebug().setCause(away).log("Former primary does not answer");
         }

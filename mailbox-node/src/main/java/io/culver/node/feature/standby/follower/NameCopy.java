@@ -70,7 +70,7 @@ record NameCopy(StandbyNode node, Primary primary) {
                             LeftOut.Cause.UNFINISHED,
                             "It is being renamed",
                             node.rows().completeness().parts().get(key.part()).time());
-            var _ = node.rows().updateLeftOut(key, row -> row.or(() -> Optional.of(parked)));
+            node.rows().updateLeftOut(key, row -> row.or(() -> Optional.of(parked)));
             var _ =
                     tryToWrite(
                             Optional.of(holder),

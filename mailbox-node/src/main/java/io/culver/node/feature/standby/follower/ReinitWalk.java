@@ -138,7 +138,7 @@ public final class ReinitWalk {
     }
 
     private void requireFollowing() {
-        var _ = node.here().site().recent().require("it copies nothing anew", SiteRole.STANDBY);
+        node.here().site().recent().require("it copies nothing anew", SiteRole.STANDBY);
     }
 
     private boolean cannotBeFollowed(RecordKey key) {

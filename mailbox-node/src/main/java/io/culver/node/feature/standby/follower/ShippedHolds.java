@@ -69,7 +69,7 @@ public record ShippedHolds(StandbyNode node) {
             restart(account);
         } else if (!releases(old.get()).isEmpty()) {
             // A former primary has made the release itself, and has no row yet.
-            var _ = countdowns(account).add(account.toString(), Countdown.begin(node.now()));
+            countdowns(account).add(account.toString(), Countdown.begin(node.now()));
         }
     }
 
@@ -98,7 +98,7 @@ public record ShippedHolds(StandbyNode node) {
 
     private void restart(AccountId account) {
         Countdown fresh = Countdown.begin(node.now());
-        var _ = countdowns(account).replaceIfDamaged(account.toString(), () -> fresh);
+        countdowns(account).replaceIfDamaged(account.toString(), () -> fresh);
         countdowns(account).put(account.toString(), fresh);
     }
 
@@ -137,13 +137,12 @@ public record ShippedHolds(StandbyNode node) {
      */
     private void count(AccountId account, Instant time) {
         Table<Countdown> rows = countdowns(account);
-        var _ = rows.replaceIfDamaged(account.toString(), () -> Countdown.begin(time));
+        rows.replaceIfDamaged(account.toString(), () -> Countdown.begin(time));
         boolean isShipped = node.records().row(HoldRows.keyOf(account)).isPresent();
         UnaryOperator<Countdown> advance = it -> it.isOver() ? it : it.at(time);
-        var _ =
-                rows.update(
-                        account.toString(),
-                        row -> row.map(advance).filter(it -> isShipped || !it.isOver()));
+        rows.update(
+                account.toString(),
+                row -> row.map(advance).filter(it -> isShipped || !it.isOver()));
     }
 
     private List<Registry.Row> page(SectionName section, String after) {

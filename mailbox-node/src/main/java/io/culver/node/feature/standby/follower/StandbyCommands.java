@@ -1,5 +1,6 @@
 package io.culver.node.feature.standby.follower;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
@@ -73,21 +74,20 @@ public record StandbyCommands(StandbyNode node) {
             forgetProgress(before.role().isStandby() && isSamePrimary);
         }
         node.rows().setLink(Optional.of(link));
-        var _ =
-                site().update(it -> {
-                    requireMayFollow(it, invitation);
-                    return Site.ALONE
-                            .with(SiteRole.STANDBY)
-                            .in(Optional.of(invitation.installation()), state.term());
-                });
+        site().update(it -> {
+            requireMayFollow(it, invitation);
+            return Site.ALONE
+                    .with(SiteRole.STANDBY)
+                    .in(Optional.of(invitation.installation()), state.term());
+        });
     }
 
     private void forgetProgress(boolean keepsTime) {
         if (keepsTime) {
-            var _ = node.rows().advance(Completeness::doubted);
+            node.rows().advance(Completeness::doubted);
             return;
         }
-        var _ = node.rows().advance(StandbyCommands::restarted);
+        node.rows().advance(StandbyCommands::restarted);
         node.rows()
                 .allLeftOut()
                 .forEach(row -> node.rows().updateLeftOut(row.key(), _ -> Optional.empty()));
@@ -113,15 +113,14 @@ public record StandbyCommands(StandbyNode node) {
             throw new MailException(
                     MailError.CANNOT, "The invitation is of another installation than this site");
         }
-        var _ =
-                site.require(
-                        site.role() == SiteRole.FENCED
-                                ? "first run 'culver site rescue' at the new primary"
-                                : "it can follow once its standby is promoted",
-                        SiteRole.HANDED_OVER,
-                        SiteRole.RESCUED,
-                        SiteRole.STANDBY,
-                        SiteRole.PAUSED);
+        site.require(
+                site.role() == SiteRole.FENCED
+                        ? "first run 'culver site rescue' at the new primary"
+                        : "it can follow once its standby is promoted",
+                SiteRole.HANDED_OVER,
+                SiteRole.RESCUED,
+                SiteRole.STANDBY,
+                SiteRole.PAUSED);
     }
 
     private void requireEmpty() {
@@ -138,14 +137,13 @@ public record StandbyCommands(StandbyNode node) {
     }
 
     public void setPaused(boolean isPaused) {
-        var _ =
-                site().update(it ->
-                        requireStandby(it).with(isPaused ? SiteRole.PAUSED : SiteRole.STANDBY));
+        site().update(it -> requireStandby(it).with(isPaused ? SiteRole.PAUSED : SiteRole.STANDBY));
         if (isPaused) {
             site().awaitNotice(node::pause);
         }
     }
 
+    @CanIgnoreReturnValue
     private static Site requireStandby(Site site) {
         return site.require("this command is for a standby", SiteRole.STANDBY, SiteRole.PAUSED);
     }
@@ -161,10 +159,8 @@ public record StandbyCommands(StandbyNode node) {
         if (before.serves() && before.promotion().isPresent()) {
             return before;
         }
-        var _ =
-                before.require(
-                        "only a standby that follows can be promoted without --force",
-                        SiteRole.STANDBY);
+        before.require(
+                "only a standby that follows can be promoted without --force", SiteRole.STANDBY);
         Primary primary = node.primary();
         Primary.State state = primary.steer(Primary.Action.STATE, "");
         if (state.role() != SiteRole.DEMOTED && state.role() != SiteRole.HANDED_OVER) {
@@ -184,7 +180,7 @@ public record StandbyCommands(StandbyNode node) {
             }
             node.pause(POLL);
         }
-        var _ = primary.steer(Primary.Action.HAND_OVER, state.demotion().orElseThrow());
+        primary.steer(Primary.Action.HAND_OVER, state.demotion().orElseThrow());
         node.here().suspension().follow(state.suspends());
         new FormerSites(node).inherit(primary, node.rows().link().orElseThrow().fingerprint());
         var promotion =
@@ -213,14 +209,13 @@ public record StandbyCommands(StandbyNode node) {
             }
             return before;
         }
-        var _ =
-                before.require(
-                        "it needs no promotion",
-                        SiteRole.STANDBY,
-                        SiteRole.PAUSED,
-                        SiteRole.HANDED_OVER,
-                        SiteRole.FENCED,
-                        SiteRole.RESCUED);
+        before.require(
+                "it needs no promotion",
+                SiteRole.STANDBY,
+                SiteRole.PAUSED,
+                SiteRole.HANDED_OVER,
+                SiteRole.FENCED,
+                SiteRole.RESCUED);
         if (before.role() == SiteRole.STANDBY && primaryAnswers()) {
             throw new MailException(
                     MailError.CANNOT,
@@ -270,7 +265,7 @@ public record StandbyCommands(StandbyNode node) {
 
     /** A primary without a standby, of the same installation. */
     private static Site inNextTerm(Site site, SiteRole expected) {
-        var _ = site.require("its role has just changed", expected);
+        site.require("its role has just changed", expected);
         return Site.ALONE.in(site.installation(), site.term() + 1);
     }
 
@@ -284,7 +279,7 @@ public record StandbyCommands(StandbyNode node) {
 
     /** The accounts that wait for {@link #discard}, or this one. */
     public List<LeftOut> toDiscard(Optional<LoginName> only) {
-        var _ = requireStandby(site().current());
+        requireStandby(site().current());
         List<LeftOut> named =
                 node.rows().allLeftOut().filter(row -> isToDiscard(row, only)).toList();
         if (only.isEmpty() || !named.isEmpty()) {
@@ -321,7 +316,7 @@ public record StandbyCommands(StandbyNode node) {
                         isUnderHold ? LeftOut.Cause.PACKED : LeftOut.Cause.DISCARDED,
                         "It is copied anew",
                         Optional.empty());
-        var _ = node.rows().updateLeftOut(account.key(), _ -> Optional.of(discarded));
+        node.rows().updateLeftOut(account.key(), _ -> Optional.of(discarded));
         return true;
     }
 }

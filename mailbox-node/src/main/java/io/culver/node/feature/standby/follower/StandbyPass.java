@@ -57,7 +57,7 @@ public final class StandbyPass {
             fetch(listed);
         } catch (LinkFailure | MailException failure) {
             Optional<String> trouble = Optional.ofNullable(failure.getMessage());
-            var _ = node.rows().advance(it -> it.withTrouble(trouble));
+            node.rows().advance(it -> it.withTrouble(trouble));
             throw failure;
         }
     }

@@ -1,5 +1,6 @@
 package io.culver.node.feature.standby.grpc;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.owner.AccountSnapshot;
 import io.culver.model.AccountId;
@@ -98,6 +99,7 @@ public final class RemotePrimary implements Primary {
                 connection, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
+    @CanIgnoreReturnValue
     private <R> R call(Duration time, Function<SitesGrpc.SitesBlockingStub, R> call) {
         try {
             return call.apply(
@@ -201,7 +203,7 @@ public final class RemotePrimary implements Primary {
 
     @Override
     public void confirm(Primary.Confirmation pass) {
-        var _ = call(PATIENCE, it -> it.confirm(SitePassCodec.encode(pass)));
+        call(PATIENCE, it -> it.confirm(SitePassCodec.encode(pass)));
     }
 
     @Override
@@ -272,7 +274,7 @@ public final class RemotePrimary implements Primary {
 
     @Override
     public void markRescued(AccountId account) {
-        var _ = call(PATIENCE, it -> it.markRescued(SitePassCodec.encode(RecordKey.of(account))));
+        call(PATIENCE, it -> it.markRescued(SitePassCodec.encode(RecordKey.of(account))));
     }
 
     @Override

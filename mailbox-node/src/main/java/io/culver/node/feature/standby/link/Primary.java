@@ -1,5 +1,6 @@
 package io.culver.node.feature.standby.link;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.owner.AccountSnapshot;
 import io.culver.mailbox.owner.ShippedLog;
@@ -172,6 +173,7 @@ public interface Primary extends AutoCloseable {
      *
      * @param argument as the {@link Action} defines it
      */
+    @CanIgnoreReturnValue
     State steer(Action action, String argument);
 
     /**

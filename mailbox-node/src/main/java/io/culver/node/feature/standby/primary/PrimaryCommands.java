@@ -44,7 +44,7 @@ public record PrimaryCommands(
         here.names().beginRecording();
         Site site = here.site().update(stored -> withStandby(stored, standby, installation));
         here.site().awaitNotice(pause);
-        var _ = here.rows().updateStandbyReport(_ -> SiteRows.StandbyReport.NONE);
+        here.rows().updateStandbyReport(_ -> SiteRows.StandbyReport.NONE);
         return new Invitation(
                 site.installation().orElseThrow(),
                 here.rows().portKey(network).fingerprint(),
@@ -92,7 +92,7 @@ public record PrimaryCommands(
     }
 
     public void remove(String name) {
-        var _ = here.site().update(site -> withoutStandby(site, name));
+        here.site().update(site -> withoutStandby(site, name));
         here.site().awaitNotice(pause);
     }
 
@@ -121,7 +121,7 @@ public record PrimaryCommands(
             return;
         }
         settle();
-        var _ = here.site().update(site -> demoted(site, begun.demotion()));
+        here.site().update(site -> demoted(site, begun.demotion()));
     }
 
     /** A repeated command continues the demotion that has begun. */
@@ -186,7 +186,7 @@ public record PrimaryCommands(
     }
 
     public void cancelDemotion() {
-        var _ = here.site().update(PrimaryCommands::withoutDemotion);
+        here.site().update(PrimaryCommands::withoutDemotion);
     }
 
     private static Site withoutDemotion(Site site) {

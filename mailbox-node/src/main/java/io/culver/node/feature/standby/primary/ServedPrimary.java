@@ -1,5 +1,6 @@
 package io.culver.node.feature.standby.primary;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -96,6 +97,7 @@ public record ServedPrimary(
     /**
      * Reads the role before it refuses, as the standby may just have joined through another node.
      */
+    @CanIgnoreReturnValue
     private Site checked() {
         Site recent = here().site().recent();
         return checked(isStandbyOf(recent) ? recent : here().site().current());
@@ -221,7 +223,7 @@ public record ServedPrimary(
 
     @Override
     public void confirm(Primary.Confirmation pass) {
-        var _ = checked();
+        checked();
         Instant now = clock.instant();
         List<String> passes =
                 here().rows()
@@ -280,7 +282,7 @@ public record ServedPrimary(
 
     @Override
     public Map<AccountId, Primary.Fetched> accounts(List<Primary.Wanted> wanted) {
-        var _ = checked();
+        checked();
         return ServedBatch.read(this, wanted);
     }
 
@@ -305,7 +307,7 @@ public record ServedPrimary(
 
     @Override
     public AccountSnapshot snapshot(AccountId account, boolean isLatest) {
-        var _ = checked();
+        checked();
         ShippedLog log = records.owners().shipped(account);
         snapshots.acquireUninterruptibly();
         try {
@@ -321,25 +323,25 @@ public record ServedPrimary(
     @Override
     public void contents(
             AccountId account, List<EmailId> emails, Consumer<AccountPart.Content> out) {
-        var _ = checked();
+        checked();
         contents.read(account, emails, out);
     }
 
     @Override
     public Optional<Octets> row(RecordKey key) {
-        var _ = checked();
+        checked();
         return records.row(key);
     }
 
     @Override
     public void keys(List<DirectorySlice> slices, Consumer<List<RecordKey>> out) {
-        var _ = checked();
+        checked();
         records.keys(slices, out);
     }
 
     @Override
     public List<Primary.Summary> compare(List<Primary.Summary> others) {
-        var _ = checked();
+        checked();
         Function<Primary.Summary, Optional<Primary.Summary>> ifListed =
                 it -> Optional.of(it).filter(this::differs).filter(this::list);
         return Parallel.map(SiteLimits.AT_ONCE, others, ifListed).stream()
@@ -367,7 +369,7 @@ public record ServedPrimary(
 
     @Override
     public Survey survey(List<RecordKey> keys) {
-        var _ = checked();
+        checked();
         var groups = new Groups(here().plainAccounts());
 
         return new Survey(

@@ -155,14 +155,13 @@ record AccountRescue(Rescue rescue, AccountId account, Survey.Found found, Findi
             return;
         }
         Roaring64Bitmap emails = NewContents.of(first);
-        var _ =
-                log.replay((_, seq, entry) -> {
-                    if (seq.isAfter(fork)) {
-                        return false;
-                    }
-                    entry.change().contents().forEach(it -> emails.addLong(it.email().value()));
-                    return true;
-                });
+        log.replay((_, seq, entry) -> {
+            if (seq.isAfter(fork)) {
+                return false;
+            }
+            entry.change().contents().forEach(it -> emails.addLong(it.email().value()));
+            return true;
+        });
         var copy = new LogCopy(rescue.node(), rescue.former(), account, true, _ -> {});
         emails.stream()
                 .mapToObj(EmailId::new)
@@ -240,7 +239,7 @@ record AccountRescue(Rescue rescue, AccountId account, Survey.Found found, Findi
                     log.mark(),
                     commit -> {
                         MailboxName name = commit.state().requireMailbox(mailbox).name();
-                        var _ = commit.addRescued(new Request.MoveMessages(mailbox, part, name));
+                        commit.addRescued(new Request.MoveMessages(mailbox, part, name));
                     });
             findings.renumbered += part.size();
         }

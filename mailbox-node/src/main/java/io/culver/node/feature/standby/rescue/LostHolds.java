@@ -77,7 +77,7 @@ record LostHolds(Rescue rescue) {
         if (there.isEmpty()) {
             // A damaged row keeps the account here as it does there.
             Octets damaged = Octets.wrap("damaged".getBytes(StandardCharsets.US_ASCII));
-            var _ = store().registry().add(new Registry.Row(key.section(), key.name(), damaged));
+            store().registry().add(new Registry.Row(key.section(), key.name(), damaged));
             log.atWarn()
                     .addKeyValue("account", account)
                     .log("A legal hold of the former primary is damaged; repeat 'hold add'");
@@ -112,7 +112,7 @@ record LostHolds(Rescue rescue) {
                         .filter(it -> it.login().equals(hold.login()))
                         .isPresent();
         if (hasName && store().matters().of(hold).isEmpty()) {
-            var _ = store().matters().open(new Matter(hold.matter(), hold.name(), hold.placed()));
+            store().matters().open(new Matter(hold.matter(), hold.name(), hold.placed()));
         }
     }
 

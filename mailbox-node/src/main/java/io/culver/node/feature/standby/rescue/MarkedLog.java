@@ -62,7 +62,7 @@ final class MarkedLog {
                     requireUnchanged(markIn(commit.state()).equals(expected));
                     steps.accept(commit);
                     if (!next.equals(expected)) {
-                        var _ = commit.addRescued(marking);
+                        commit.addRescued(marking);
                     }
                 };
         if (!rescue.isPreview()) {

@@ -168,22 +168,19 @@ final class RescuedMessages {
 
     private static void move(OpenCommit commit, LostMessage origin, MailboxName target) {
         MarkedLog.requireUnchanged(origin.isIn(commit.state()));
-        var _ =
-                commit.addRescued(
-                        new Request.MoveMessages(
-                                origin.mailbox().id(), UidSet.of(origin.uid()), target));
+        commit.addRescued(
+                new Request.MoveMessages(origin.mailbox().id(), UidSet.of(origin.uid()), target));
     }
 
     private static void append(OpenCommit commit, NewMessage message, MailboxName target) {
         try {
-            var _ = commit.addRescued(new Request.AppendMessages(target, List.of(message)));
+            commit.addRescued(new Request.AppendMessages(target, List.of(message)));
         } catch (MailException refusal) {
             refusal.rethrowUnless(MailError.LIMIT);
             // The keywords of both sites together can be too many.
             Flags plain = Flags.copyOf(message.flags().stream().filter(Flag::isSystem).toList());
-            var _ =
-                    commit.addRescued(
-                            new Request.AppendMessages(target, List.of(message.withFlags(plain))));
+            commit.addRescued(
+                    new Request.AppendMessages(target, List.of(message.withFlags(plain))));
         }
     }
 }

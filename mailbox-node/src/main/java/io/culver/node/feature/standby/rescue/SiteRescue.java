@@ -114,7 +114,7 @@ public final class SiteRescue {
 
     private void store(Position next) {
         if (!isPreview) {
-            var _ = positions().deleteIfDamaged(ROW);
+            positions().deleteIfDamaged(ROW);
             positions().put(ROW, next);
         }
     }

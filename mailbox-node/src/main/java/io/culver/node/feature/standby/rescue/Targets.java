@@ -52,8 +52,8 @@ record Targets(Rescue rescue, MarkedLog log, AccountState there) {
     /** The mailbox and its new parents keep only those inherited rights that they had there. */
     private void create(OpenCommit commit, MailboxName name) {
         AccountState before = commit.state();
-        var _ = commit.addRescued(new Request.CreateMailbox(name, Optional.empty()));
-        var _ = commit.addRescued(new Request.Subscribe(name));
+        commit.addRescued(new Request.CreateMailbox(name, Optional.empty()));
+        commit.addRescued(new Request.Subscribe(name));
         List<Revocation> inherited = new ArrayList<>();
         for (MailboxState created : commit.state().mailboxes()) {
             if (before.mailbox(created.id()).isEmpty()) {

@@ -92,7 +92,7 @@ record WholeCopy(Rescue rescue, AccountId account, Survey.Found found, Findings 
         AccountState state = copied.orElseThrow();
         state.mailboxes().forEach(it -> excludeNewReaders(state, it));
         if (there.standing() == Primary.Standing.HELD) {
-            var _ = owners.statuses().hold(account);
+            owners.statuses().hold(account);
         }
         return state;
     }

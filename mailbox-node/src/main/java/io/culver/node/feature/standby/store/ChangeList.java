@@ -169,10 +169,7 @@ public final class ChangeList {
         UUID version = UUID.fromString(ticket[0]);
         AccountId id = idOf(stored.key());
         if (rows.delete(STANDBY, id, version) && ticket.length > 1) {
-            var _ =
-                    keys(id).update(
-                                    id.toString(),
-                                    row -> row.filter(it -> !it.change.equals(ticket[1])));
+            keys(id).update(id.toString(), row -> row.filter(it -> !it.change.equals(ticket[1])));
         }
     }
 

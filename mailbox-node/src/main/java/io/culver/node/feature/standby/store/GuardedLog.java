@@ -19,7 +19,7 @@ import java.util.Optional;
 record GuardedLog(AccountLog logs, WriteGuard guard, SkippedNumbers numbers) implements AccountLog {
     @Override
     public void create(AccountId account, Head beginning) {
-        var _ = guard.requireWritable();
+        guard.requireWritable();
         numbers.exempt(account);
         logs.create(account, beginning);
     }

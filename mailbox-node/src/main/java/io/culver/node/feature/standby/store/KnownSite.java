@@ -1,5 +1,6 @@
 package io.culver.node.feature.standby.store;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.work.Step;
@@ -137,6 +138,7 @@ public final class KnownSite {
     }
 
     /** Changes the row atomically, and returns what it has stored. */
+    @CanIgnoreReturnValue
     public Site update(UnaryOperator<Site> change) {
         Site stored;
         try {

@@ -138,7 +138,7 @@ public final class LaterChanges {
                         here.plainAccounts().registry(),
                         SiteSections.LATER.of(BEGINNINGS),
                         Note.class);
-        var _ = table.add(Integer.toString(term), new Note(term, Optional.empty()));
+        table.add(Integer.toString(term), new Note(term, Optional.empty()));
     }
 
     /** False if version 0.4 has made that promotion, or the rescue has not been due ever since. */

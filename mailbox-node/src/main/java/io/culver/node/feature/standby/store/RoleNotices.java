@@ -37,8 +37,8 @@ public final class RoleNotices {
     }
 
     void give() {
-        var _ = table.deleteIfDamaged(NAME);
-        var _ = table.update(NAME, this::next);
+        table.deleteIfDamaged(NAME);
+        table.update(NAME, this::next);
     }
 
     /** Begins at the time, so that no number comes twice after a damaged row. */

@@ -1,5 +1,6 @@
 package io.culver.node.feature.standby.store;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.standby.link.SiteLimits;
@@ -114,6 +115,7 @@ public record Site(
     }
 
     /** Fails with {@code CANNOT} unless it has one of these roles. */
+    @CanIgnoreReturnValue
     public Site require(String rule, SiteRole... roles) {
         if (!List.of(roles).contains(role)) {
             throw new MailException(MailError.CANNOT, "This site is " + role.words() + ": " + rule);

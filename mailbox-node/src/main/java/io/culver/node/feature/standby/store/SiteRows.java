@@ -1,5 +1,6 @@
 package io.culver.node.feature.standby.store;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.model.AccountId;
@@ -90,7 +91,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
 
     /** Replaces or deletes the link, even if its row is damaged. */
     public void setLink(Optional<SiteNetwork.Link> link) {
-        var _ = links().deleteIfDamaged("link");
+        links().deleteIfDamaged("link");
         links().putOrDelete("link", link);
     }
 
@@ -106,7 +107,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
     }
 
     public void setLastCall(Instant time) {
-        var _ = calls().deleteIfDamaged("called");
+        calls().deleteIfDamaged("called");
         calls().put("called", new Called(time));
     }
 
@@ -123,6 +124,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
     }
 
     /** Returns the stored report. The function is called again if another update came first. */
+    @CanIgnoreReturnValue
     public StandbyReport updateStandbyReport(UnaryOperator<StandbyReport> change) {
         return reports()
                 .update("heard", row -> Optional.of(change.apply(row.orElse(StandbyReport.NONE))))
@@ -137,6 +139,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
      * Changes the completeness, and returns what is stored. The function is called again if another
      * update came first.
      */
+    @CanIgnoreReturnValue
     public Completeness advance(UnaryOperator<Completeness> change) {
         return progress()
                 .update(
@@ -182,6 +185,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
      * Adds, replaces or deletes the row of an account or a record, and returns the stored row. The
      * function is called again if another update came first.
      */
+    @CanIgnoreReturnValue
     public Optional<LeftOut> updateLeftOut(RecordKey key, UnaryOperator<Optional<LeftOut>> change) {
         return leftOutRows(key.part()).update(key.id().toString(), change);
     }

@@ -63,7 +63,7 @@ public final class StoredSuspension implements Suspension {
 
     /** To be called before the site serves. Earlier exemptions end. */
     public void begin() {
-        var _ = rows.deleteIfDamaged(NAME);
+        rows.deleteIfDamaged(NAME);
         rows.put(NAME, newMark());
     }
 
@@ -78,10 +78,7 @@ public final class StoredSuspension implements Suspension {
     public void follow(boolean isOn) {
         UnaryOperator<Optional<Mark>> same =
                 row -> isOn ? Optional.of(row.orElseGet(this::newMark)) : Optional.empty();
-        var _ =
-                rows.update(
-                        NAME,
-                        row -> site.current().role() == SiteRole.STANDBY ? same.apply(row) : row);
+        rows.update(NAME, row -> site.current().role() == SiteRole.STANDBY ? same.apply(row) : row);
     }
 
     public void end() {

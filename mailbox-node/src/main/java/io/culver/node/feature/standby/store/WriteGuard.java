@@ -1,5 +1,6 @@
 package io.culver.node.feature.standby.store;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.peer.StandbyWork;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
  */
 record WriteGuard(KnownSite site, ChangeList changes, LaterChanges later) {
     /** Returns the site. Fails with {@code UNAVAILABLE} if this thread may not write to it. */
+    @CanIgnoreReturnValue
     Site requireWritable() {
         Site recent = site.recent();
         if (!mayWrite(recent)) {
@@ -46,7 +48,7 @@ record WriteGuard(KnownSite site, ChangeList changes, LaterChanges later) {
     <T> T commit(AccountId account, ModSeq base, Supplier<T> write) {
         if (requireWritable().standby().isPresent()) {
             changes.expect(account, base);
-            var _ = requireWritable();
+            requireWritable();
             return write.get();
         }
         T outcome = write.get();
@@ -59,8 +61,9 @@ record WriteGuard(KnownSite site, ChangeList changes, LaterChanges later) {
      *
      * @param key is computed only if the site has a standby
      */
+    @CanIgnoreReturnValue
     <T> T changeAndGet(Supplier<RecordKey> key, Supplier<T> write) {
-        var _ = requireWritable();
+        requireWritable();
         T outcome;
         try {
             outcome = write.get();
@@ -86,7 +89,7 @@ record WriteGuard(KnownSite site, ChangeList changes, LaterChanges later) {
                     write.run();
                     return true;
                 };
-        var _ = changeAndGet(key, withOutcome);
+        changeAndGet(key, withOutcome);
     }
 
     /** The same for the record of an account. */
@@ -103,7 +106,7 @@ record WriteGuard(KnownSite site, ChangeList changes, LaterChanges later) {
             if (site.recent().standby().isPresent()) {
                 changes.add(key.get());
             }
-            var _ = requireWritable();
+            requireWritable();
         } catch (MailException failure) {
             throw new MailException(
                     MailError.OUTCOME_UNKNOWN,

@@ -1,5 +1,6 @@
 package io.culver.node.feature.transfer.follow;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Annotations;
 import io.culver.mailbox.domain.FollowingMark;
@@ -81,6 +82,7 @@ final class AccountCopy {
     }
 
     /** Takes the mailbox of a folder, in place of what earlier runs made of it. */
+    @CanIgnoreReturnValue
     MailboxState put(FolderCopy copy, boolean isIncomplete) {
         copy.earlier().ifPresent(it -> mailboxes.remove(it.name(), it));
         MailboxName name = copy.folder().name();
@@ -173,7 +175,7 @@ final class AccountCopy {
                             0,
                             Optional.empty(),
                             AccessControlList.NONE);
-            var _ = put(new FolderCopy(empty, List.of(), List.of(), now), false);
+            put(new FolderCopy(empty, List.of(), List.of(), now), false);
         }
     }
 

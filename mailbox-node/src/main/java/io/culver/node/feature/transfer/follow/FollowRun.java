@@ -133,7 +133,7 @@ public final class FollowRun {
         FolderContents folder = current();
         if (!opens && services.clock().instant().isAfter(saved.plus(SAVE_INTERVAL))) {
             folder.finish();
-            var _ = account.put(folder.copy(), true);
+            account.put(folder.copy(), true);
             save(stored.state().nextEmail().value());
         }
         folder.start(uid, size);
@@ -178,7 +178,7 @@ public final class FollowRun {
                     "%s: keywords after the first %s are left out"
                             .formatted(name, MailboxLimits.KEYWORDS));
         }
-        var _ = account.put(copy, isIncomplete);
+        account.put(copy, isIncomplete);
         FolderCopy.Counts found = copy.counts();
         counts = counts.plus(found);
         if (opens && copy.missing().size() + found.changed() + found.removed() > 0) {

@@ -55,7 +55,7 @@ public record FollowedAccounts(
         }
         owners.guard().require(entry.account()); // each run drops the past
         // Changes nothing, but refuses a quota without room before any mail is fetched.
-        var _ = domains.changeQuota(entry, source.quota(), () -> stored);
+        domains.changeQuota(entry, source.quota(), () -> stored);
         return new FollowRun(this, entry, stored, source, false);
     }
 

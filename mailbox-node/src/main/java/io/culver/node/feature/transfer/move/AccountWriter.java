@@ -177,7 +177,7 @@ public final class AccountWriter implements Arrival {
         if (replies == null) {
             replies = new ArrivingReplies(store.messages(), id);
         }
-        var _ = replies.add(content.email(), meta);
+        replies.add(content.email(), meta);
         BlobStore blobs = store.blobs();
         List<Octets> chunks = content.chunks();
         if (chunks.size() == 1 && Blob.of(meta).chunks() == 1) {
@@ -234,7 +234,7 @@ public final class AccountWriter implements Arrival {
             replies.link(state);
         }
         if (terms.mayBeOutdated()) {
-            var _ = here.lives().begin(id, given);
+            here.lives().begin(id, given);
         }
         if (!terms.keepsRights()) {
             owners.owner(id).executeAll(rights.narrowing(state));

@@ -68,7 +68,7 @@ public record ArrivingHolds(
      */
     void withdrawUnconfirmed(AccountId account) {
         for (String matter : unconfirmed(account).map(Unconfirmed::matters).orElse(List.of())) {
-            var _ = store.change(account, matter, _ -> Optional.empty());
+            store.change(account, matter, _ -> Optional.empty());
         }
     }
 

@@ -29,16 +29,15 @@ public final class LostEvents {
 
     /** Records a loss as later than the last one, also if this clock is behind. */
     public void record() {
-        var _ = rows.deleteIfDamaged(NAME);
+        rows.deleteIfDamaged(NAME);
         Instant now = clock.instant();
-        var _ =
-                rows.update(
-                        NAME,
-                        row -> {
-                            Optional<Instant> later =
-                                    row.map(it -> it.time.plusSeconds(1)).filter(now::isBefore);
-                            return Optional.of(new Loss(later.orElse(now)));
-                        });
+        rows.update(
+                NAME,
+                row -> {
+                    Optional<Instant> later =
+                            row.map(it -> it.time.plusSeconds(1)).filter(now::isBefore);
+                    return Optional.of(new Loss(later.orElse(now)));
+                });
     }
 
     /**

@@ -31,19 +31,16 @@ public record AccountJob(
         var passed = new AtomicLong();
         var made = new AtomicLong();
         // A relay repeats its latest report, but a note must be passed on once.
-        var _ =
-                Relay.run(
-                        Map.entry(0L, News.NONE),
-                        it ->
-                                out.accept(
-                                        passed.getAndSet(it.getKey()) == it.getKey()
-                                                ? News.NONE
-                                                : it.getValue()),
-                        report -> {
-                            work.accept(
-                                    order,
-                                    it -> report.accept(Map.entry(made.incrementAndGet(), it)));
-                            return Map.entry(0L, News.NONE);
-                        });
+        Relay.run(
+                Map.entry(0L, News.NONE),
+                it ->
+                        out.accept(
+                                passed.getAndSet(it.getKey()) == it.getKey()
+                                        ? News.NONE
+                                        : it.getValue()),
+                report -> {
+                    work.accept(order, it -> report.accept(Map.entry(made.incrementAndGet(), it)));
+                    return Map.entry(0L, News.NONE);
+                });
     }
 }

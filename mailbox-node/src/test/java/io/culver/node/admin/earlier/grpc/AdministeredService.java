@@ -1,5 +1,6 @@
 package io.culver.node.admin.earlier.grpc;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.culver.accounts.AccountsConfig;
 import io.culver.mailbox.grpc.AdministrationToken;
@@ -73,6 +74,7 @@ final class AdministeredService extends RunningService {
     }
 
     /** Adds an account as a command line of 0.1 does. */
+    @CanIgnoreReturnValue
     ByteString addByCall(String login, String password) throws IOException {
         return administration()
                 .addAccount(

@@ -87,21 +87,18 @@ class AdministrationLogTest {
     @Test
     void logsEachCommandWithItsResult() throws IOException {
         var administration = running.administration();
-        var _ = running.addByCall(LOGIN, PASSWORD);
-        var _ =
-                administration.setPassword(
-                        SetPasswordRequest.newBuilder()
-                                .setLogin(LOGIN)
-                                .setPassword(ByteString.copyFromUtf8(PASSWORD))
-                                .build());
-        var _ = administration.setQuota(SetQuotaRequest.newBuilder().setLogin(LOGIN).build());
+        running.addByCall(LOGIN, PASSWORD);
+        administration.setPassword(
+                SetPasswordRequest.newBuilder()
+                        .setLogin(LOGIN)
+                        .setPassword(ByteString.copyFromUtf8(PASSWORD))
+                        .build());
+        administration.setQuota(SetQuotaRequest.newBuilder().setLogin(LOGIN).build());
         var delete = DeleteAccountRequest.newBuilder().setLogin(LOGIN).build();
-        var _ = administration.deleteAccount(delete);
+        administration.deleteAccount(delete);
         assertEquals(
                 MailError.NO_SUCH_ACCOUNT, refusal(() -> administration.deleteAccount(delete)));
-        var _ =
-                administration.undeleteAccount(
-                        UndeleteAccountRequest.newBuilder().setLogin(LOGIN).build());
+        administration.undeleteAccount(UndeleteAccountRequest.newBuilder().setLogin(LOGIN).build());
         String success = "event.outcome=success";
         assertEquals(
                 List.of(
@@ -120,20 +117,13 @@ class AdministrationLogTest {
     @Test
     void logsNewNames() throws IOException {
         var administration = running.administration();
-        var _ = running.addByCall(LOGIN, PASSWORD);
+        running.addByCall(LOGIN, PASSWORD);
         String alias = "alias-of-" + LOGIN;
-        var _ =
-                administration.addAlias(
-                        AddAliasRequest.newBuilder().setLogin(LOGIN).setAlias(alias).build());
-        var _ =
-                administration.renameAccount(
-                        RenameAccountRequest.newBuilder()
-                                .setLogin(LOGIN)
-                                .setNewLogin(alias)
-                                .build());
-        var _ =
-                administration.disableAccount(
-                        DisableAccountRequest.newBuilder().setLogin(alias).build());
+        administration.addAlias(
+                AddAliasRequest.newBuilder().setLogin(LOGIN).setAlias(alias).build());
+        administration.renameAccount(
+                RenameAccountRequest.newBuilder().setLogin(LOGIN).setNewLogin(alias).build());
+        administration.disableAccount(DisableAccountRequest.newBuilder().setLogin(alias).build());
         String success = "event.outcome=success";
         assertEquals(
                 List.of(
@@ -149,9 +139,9 @@ class AdministrationLogTest {
         var request = AddAccountsRequest.newBuilder();
         request.addAccountsBuilder().setLogin(LOGIN).setPassword(ByteString.copyFromUtf8(PASSWORD));
         request.addAccountsBuilder().setLogin("second-" + LOGIN).setPasswordHash("{DES}x");
-        var _ = running.administration().addAccounts(request.build());
+        running.administration().addAccounts(request.build());
         request.removeAccounts(1);
-        var _ = running.administration().addAccounts(request.build());
+        running.administration().addAccounts(request.build());
 
         List<String> logged = lines.about(LOGIN);
         assertEquals(2, logged.size());

@@ -181,7 +181,7 @@ class DirectoryTest {
     @Test
     void anotherNodeNeedsNoHashOnceItHasRenewedASession(@TempDir Path other) throws IOException {
         delete("ada@example.org"); // each node adds this account
-        var _ = running.addByCall("eve@example.org", "secret");
+        running.addByCall("eve@example.org", "secret");
         var login =
                 AuthenticateRequest.newBuilder()
                         .setLogin("eve@example.org")
@@ -192,14 +192,13 @@ class DirectoryTest {
             var hashes = node.meters.timer("culver_password_hash_seconds");
             long before = hashes.count();
 
-            var _ =
-                    node.directory()
-                            .renew(
-                                    RenewRequest.newBuilder()
-                                            .addTokens(grant.getToken())
-                                            .addReminders(grant.getReminder())
-                                            .build());
-            var _ = node.directory().authenticate(login);
+            node.directory()
+                    .renew(
+                            RenewRequest.newBuilder()
+                                    .addTokens(grant.getToken())
+                                    .addReminders(grant.getReminder())
+                                    .build());
+            node.directory().authenticate(login);
 
             assertEquals(before, hashes.count());
             setPassword("eve@example.org", "other");
@@ -266,7 +265,7 @@ class DirectoryTest {
         assertEquals(
                 MailError.NO_SUCH_ACCOUNT,
                 refusal(() -> running.administration().undeleteAccount(undelete)));
-        var _ = running.addByCall(login, "first");
+        running.addByCall(login, "first");
         delete(login);
         ByteString second = running.addByCall(login, "second");
         assertEquals(
@@ -276,7 +275,7 @@ class DirectoryTest {
         var list = ListRequest.newBuilder().setAccountId(second).build();
         assertEquals(MailError.NO_SUCH_ACCOUNT, refusal(() -> running.mailboxes().list(list)));
 
-        var _ = running.administration().undeleteAccount(undelete);
+        running.administration().undeleteAccount(undelete);
 
         assertEquals(second, logIn(login, "second"));
         assertEquals(6, running.mailboxes().list(list).getMailboxesCount());
@@ -284,7 +283,7 @@ class DirectoryTest {
 
     private void delete(String login) throws IOException {
         var request = DeleteAccountRequest.newBuilder().setLogin(login).build();
-        var _ = running.administration().deleteAccount(request);
+        running.administration().deleteAccount(request);
     }
 
     @Test
@@ -346,13 +345,12 @@ class DirectoryTest {
     }
 
     private void setPassword(String login, String password) throws IOException {
-        var _ =
-                running.administration()
-                        .setPassword(
-                                SetPasswordRequest.newBuilder()
-                                        .setLogin(login)
-                                        .setPassword(ByteString.copyFromUtf8(password))
-                                        .build());
+        running.administration()
+                .setPassword(
+                        SetPasswordRequest.newBuilder()
+                                .setLogin(login)
+                                .setPassword(ByteString.copyFromUtf8(password))
+                                .build());
     }
 
     @Test

@@ -78,7 +78,7 @@ class LimitAdministrationGrpcServiceTest {
             for (String password : List.of("one", "two")) {
                 var attempt =
                         LoginAttempt.of(user, client, Secret.of(password), ThrottleLimits.STANDARD);
-                var _ = node.begin(attempt);
+                node.begin(attempt);
                 node.end(attempt, LoginAttempt.Outcome.WRONG);
             }
         }

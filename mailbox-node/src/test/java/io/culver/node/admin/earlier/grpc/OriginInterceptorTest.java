@@ -92,10 +92,9 @@ class OriginInterceptorTest {
                         .setAccountId(running.account)
                         .setOpId(RunningService.newOp())
                         .setName(UUID.randomUUID().toString());
-        var _ =
-                MailboxesGrpc.newBlockingStub(ClientInterceptors.intercept(caller, headers))
-                        .withDeadlineAfter(RunningService.PATIENCE)
-                        .create(request.build());
+        MailboxesGrpc.newBlockingStub(ClientInterceptors.intercept(caller, headers))
+                .withDeadlineAfter(RunningService.PATIENCE)
+                .create(request.build());
         List<ShowHistoryResponse> history = new ArrayList<>();
         running.administration()
                 .showHistory(ShowHistoryRequest.newBuilder().setLogin("ada@example.org").build())
@@ -141,7 +140,7 @@ class OriginInterceptorTest {
 
     @Test
     void refusesTheSessionOfAnotherAccount() throws IOException {
-        var _ = running.addByCall("eve@example.org", "correct horse");
+        running.addByCall("eve@example.org", "correct horse");
         ClientInterceptor eve = logIn("eve@example.org");
 
         assertEquals(

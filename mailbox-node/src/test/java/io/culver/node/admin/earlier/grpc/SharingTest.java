@@ -115,18 +115,17 @@ class SharingTest {
             String identifier,
             SetAclRequest.Change change,
             String rights) {
-        var _ =
-                running.mailboxes()
-                        .setAcl(
-                                SetAclRequest.newBuilder()
-                                        .setAccountId(account)
-                                        .setOpId(RunningService.newOp())
-                                        .setName(mailbox)
-                                        .setIdentifier(identifier)
-                                        .setOwner("ada@example.org")
-                                        .setChange(change)
-                                        .setRights(rights)
-                                        .build());
+        running.mailboxes()
+                .setAcl(
+                        SetAclRequest.newBuilder()
+                                .setAccountId(account)
+                                .setOpId(RunningService.newOp())
+                                .setName(mailbox)
+                                .setIdentifier(identifier)
+                                .setOwner("ada@example.org")
+                                .setChange(change)
+                                .setRights(rights)
+                                .build());
     }
 
     /** Rights of the user, of everybody and negative ones. */
@@ -259,10 +258,10 @@ class SharingTest {
         ByteString eve = running.addAccount("eve@example.org", "password");
         share("INBOX", "eve@example.org", "lr");
         var delete = DeleteAccountRequest.newBuilder().setLogin("ada@example.org").build();
-        var _ = running.administration().deleteAccount(delete);
+        running.administration().deleteAccount(delete);
         assertEquals(List.of(), owners(eve));
         var undelete = UndeleteAccountRequest.newBuilder().setLogin("ada@example.org").build();
-        var _ = running.administration().undeleteAccount(undelete);
+        running.administration().undeleteAccount(undelete);
         assertEquals(List.of("ada@example.org"), owners(eve));
     }
 
@@ -289,18 +288,16 @@ class SharingTest {
     }
 
     private void store(ByteString account) {
-        var _ =
-                running.messages()
-                        .store(
-                                StoreRequest.newBuilder()
-                                        .setAccountId(account)
-                                        .setOpId(RunningService.newOp())
-                                        .setMailboxId(inbox)
-                                        .setUids(UidSetCodec.encode(ALL))
-                                        .setChange(
-                                                FlagCodec.encode(
-                                                        new FlagChange.Add(Flags.of(Flag.SEEN))))
-                                        .build());
+        running.messages()
+                .store(
+                        StoreRequest.newBuilder()
+                                .setAccountId(account)
+                                .setOpId(RunningService.newOp())
+                                .setMailboxId(inbox)
+                                .setUids(UidSetCodec.encode(ALL))
+                                .setChange(
+                                        FlagCodec.encode(new FlagChange.Add(Flags.of(Flag.SEEN))))
+                                .build());
     }
 
     private void group(String group, String user, boolean isIn) throws IOException {
@@ -311,10 +308,10 @@ class SharingTest {
                         .withDeadlineAfter(RunningService.PATIENCE);
         if (isIn) {
             var add = AddToGroupRequest.newBuilder().setGroup(group).setLogin(user).build();
-            var _ = groups.addToGroup(add);
+            groups.addToGroup(add);
         } else {
             var remove = RemoveFromGroupRequest.newBuilder().setGroup(group).setLogin(user).build();
-            var _ = groups.removeFromGroup(remove);
+            groups.removeFromGroup(remove);
         }
     }
 
@@ -341,14 +338,13 @@ class SharingTest {
     }
 
     private void create(ByteString account, String name) {
-        var _ =
-                running.mailboxes()
-                        .create(
-                                CreateRequest.newBuilder()
-                                        .setAccountId(account)
-                                        .setOpId(RunningService.newOp())
-                                        .setName(name)
-                                        .build());
+        running.mailboxes()
+                .create(
+                        CreateRequest.newBuilder()
+                                .setAccountId(account)
+                                .setOpId(RunningService.newOp())
+                                .setName(name)
+                                .build());
     }
 
     /**

@@ -87,11 +87,11 @@ class ExportedPastTest extends OneCustodian {
     void readsAllLivesOfAMovedAndOfADeletedAccount() {
         append(mail("first life"));
         empty("INBOX");
-        var _ = node.core().mail().lives().begin(ada.id(), Optional.empty());
+        node.core().mail().lives().begin(ada.id(), Optional.empty());
         append(mail("second life"));
         List<String> both = List.of(mail("first life"), mail("second life"));
 
-        var _ = owners().statuses().hold(ada.id());
+        owners().statuses().hold(ada.id());
         assertEquals(both, open(export()).texts(".eml"));
         assertEquals(List.of("moved"), open(export()).rows("gaps.csv", "reason"));
 
@@ -219,7 +219,7 @@ class ExportedPastTest extends OneCustodian {
     void salvagesTheMailOfADamagedLog() {
         append(mail("deleted"));
         empty("INBOX");
-        var _ = node.core().mail().lives().begin(ada.id(), Optional.empty());
+        node.core().mail().lives().begin(ada.id(), Optional.empty());
         append(mail("present"));
         ObjectId root =
                 store.accountLog().head(ada.id()).orElseThrow().checkpoint().orElseThrow().root();
@@ -265,10 +265,9 @@ class ExportedPastTest extends OneCustodian {
         var stranger = new Origin.Operator(Optional.of(new LoginName("zed@zebra.example")), false);
         var expunge =
                 new Request.Expunge(mailbox("INBOX").id(), mailbox("INBOX").messages().uids());
-        var _ =
-                CallOrigin.during(
-                        stranger,
-                        () -> owners().owner(ada.id()).execute(new OpId(new UUID(1, 1)), expunge));
+        CallOrigin.during(
+                stranger,
+                () -> owners().owner(ada.id()).execute(new OpId(new UUID(1, 1)), expunge));
         var officer =
                 new Caller(
                         "officer",

@@ -99,7 +99,7 @@ abstract class OneCustodian {
                                 MailboxName.INBOX);
         upload.start(new DataSize(octets.length), Flags.of(Flag.DELETED), Optional.empty());
         upload.write(ByteBuffer.wrap(octets));
-        var _ = upload.commit();
+        upload.commit();
         clock.advance(Duration.ofSeconds(1));
         return NewMessage.all(mailbox("INBOX").messages()).getLast().email();
     }
@@ -115,12 +115,9 @@ abstract class OneCustodian {
                         Instant.EPOCH,
                         "password",
                         new Origin.Client("Phone", Optional.empty()));
-        var _ =
-                CallOrigin.during(
-                        phone,
-                        () ->
-                                owners().owner(ada.id())
-                                        .execute(new OpId(UUID.randomUUID()), request));
+        CallOrigin.during(
+                phone,
+                () -> owners().owner(ada.id()).execute(new OpId(UUID.randomUUID()), request));
     }
 
     void empty(String name) {

@@ -72,7 +72,7 @@ class HiddenChangesTest {
     }
 
     private void execute(Request request) {
-        var _ = owner().execute(rig.newOp(), request);
+        owner().execute(rig.newOp(), request);
     }
 
     private void share(String mailbox, String rights) {
@@ -207,7 +207,7 @@ class HiddenChangesTest {
         for (int day = 0; day < 30; day++) {
             rig.append(owner(), "own", 1);
             clock.advance(Duration.ofDays(1));
-            var _ = node.retention().sweep(OwnerRig.ACCOUNT);
+            node.retention().sweep(OwnerRig.ACCOUNT);
         }
         rig.append(owner(), "team", 1);
 

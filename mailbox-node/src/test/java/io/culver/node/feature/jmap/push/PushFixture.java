@@ -106,16 +106,14 @@ abstract class PushFixture {
                                 new PushSubscription.Target(url, key, AUTH))
                         .id();
         String code = subscriptions.unexpired(user.account()).getFirst().code();
-        var _ = subscriptions.update(user, new PushSubscription(id, "d", code, Instant.MAX, types));
+        subscriptions.update(user, new PushSubscription(id, "d", code, Instant.MAX, types));
         return user;
     }
 
     void expireAt(Identity user, Instant end) {
         PushSubscription it = subscriptions.of(user).getFirst();
-        var _ =
-                subscriptions.update(
-                        user,
-                        new PushSubscription(it.id(), it.device(), it.code(), end, it.types()));
+        subscriptions.update(
+                user, new PushSubscription(it.id(), it.device(), it.code(), end, it.types()));
     }
 
     static void commit(TestNode at, AccountId account, Request request) {

@@ -21,10 +21,7 @@ class ArrivalsTest {
     void forgetsTheOldestOfTooMany() {
         var rig = new OwnerRig(1);
         AccountOwner owner = rig.node().owner(OwnerRig.ACCOUNT);
-        var _ =
-                owner.execute(
-                        rig.newOp(),
-                        new Request.CreateMailbox(MailboxName.INBOX, Optional.empty()));
+        owner.execute(rig.newOp(), new Request.CreateMailbox(MailboxName.INBOX, Optional.empty()));
         List<PastChange> changes = new ArrayList<>();
         AccountState now =
                 owner.replay(
