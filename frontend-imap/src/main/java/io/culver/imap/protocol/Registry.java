@@ -2,7 +2,6 @@ package io.culver.imap.protocol;
 
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.imap.wire.WordMap;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,9 +42,5 @@ public final class Registry<T extends Named> {
             throw in.error(what);
         }
         return read;
-    }
-
-    public Collection<T> all() {
-        return byName.all();
     }
 }

@@ -1,7 +1,6 @@
 package io.culver.imap.wire;
 
 import io.culver.mime.syntax.Terminals;
-import io.culver.model.Flags;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
 import io.culver.model.ModifiedUtf7;
@@ -133,11 +132,6 @@ public final class ResponseWriter implements Terminals {
 
     public ResponseWriter modSeq(ModSeq modSeq) {
         return number(modSeq.value());
-    }
-
-    /** {@code flag-list} RFC 9051 §9 */
-    public ResponseWriter flags(Flags flags) {
-        return list(flags, flag -> atom(flag.name()));
     }
 
     @Override

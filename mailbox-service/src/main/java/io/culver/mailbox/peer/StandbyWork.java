@@ -1,7 +1,5 @@
 package io.culver.mailbox.peer;
 
-import java.util.function.Supplier;
-
 /** The only work that may change the store of a site which is not the primary. */
 public enum StandbyWork {
     /** Writes what the primary has sent. It is refused once the site is promoted. */
@@ -13,10 +11,6 @@ public enum StandbyWork {
 
     public void run(Runnable work) {
         ScopedValue.where(CURRENT, this).run(work);
-    }
-
-    public <T> T get(Supplier<T> work) {
-        return ScopedValue.where(CURRENT, this).call(work::get);
     }
 
     /** Whether this thread does this work. */

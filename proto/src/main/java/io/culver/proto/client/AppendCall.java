@@ -1,7 +1,6 @@
 package io.culver.proto.client;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.culver.model.AppendResult;
 import io.culver.model.DataSize;
 import io.culver.model.Flags;
 import io.culver.model.InternalDate;
@@ -10,7 +9,6 @@ import io.culver.model.MailException;
 import io.culver.proto.FlagCodec;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.InternalDateCodec;
-import io.culver.proto.ResultCodec;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
@@ -148,14 +146,9 @@ public final class AppendCall implements AutoCloseable {
         return response;
     }
 
-    /** Stores the messages. All announced octets must have been written. */
-    public AppendResult commit() {
-        return ResultCodec.decode(commitUnlessFiltered());
-    }
-
     /**
-     * Stores the messages, unless the start has {@code runs_filter} and the response a filter.
-     * Otherwise as {@link #commit}.
+     * Stores the messages, unless the start has {@code runs_filter} and the response a filter. All
+     * announced octets must have been written.
      */
     public AppendResponse commitUnlessFiltered() {
         isCommitted = true;

@@ -34,10 +34,6 @@ public final class SieveException extends RuntimeException {
                 : new SieveException(position, "in \"" + cut(script) + "\", " + getMessage(), true);
     }
 
-    public Position position() {
-        return position;
-    }
-
     private static String cut(String text) {
         String shown = text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX) + "…";
         return CONTROL.matcher(shown).replaceAll(" ");

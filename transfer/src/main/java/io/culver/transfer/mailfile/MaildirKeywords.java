@@ -27,8 +27,6 @@ record MaildirKeywords(List<Optional<Flag>> letters, Map<String, List<Flag>> mor
 
     static final List<String> FILES = List.of(LETTERS, MORE, Item.name(OF_COURIER));
 
-    static final MaildirKeywords NONE = new MaildirKeywords(List.of(), Map.of());
-
     static MaildirKeywords parse(Optional<String> letters, Optional<String> more) {
         List<Optional<Flag>> named = new ArrayList<>();
         for (String line : letters.orElse("").lines().toList()) {
