@@ -141,7 +141,12 @@ class SchemaMigratorIT {
                     "Cassandra keyspace schema_kept is used in data centre elsewhere, and cannot be"
                             + " used in datacenter1, too: set the local data centre to elsewhere",
                     refusalOf(own));
-            SharedCassandra.open(own.withRisks(new AcceptedRisks(true, false))).close();
+            SharedCassandra.open(
+                            own.with(
+                                    own.access(),
+                                    new AcceptedRisks(true, false),
+                                    own.joinsSmallMessages()))
+                    .close();
             session.execute("UPDATE home SET datacenter = 'datacenter1' WHERE id = 0 IF EXISTS");
         }
     }

@@ -88,12 +88,12 @@ public final class Stores {
         try {
             return CassandraConfig.of(contactPoints, settings.datacenter())
                     .withKeyspace(settings.keyspace(), settings.replicationFactor())
-                    .withAccess(CassandraAccessFiles.access(settings))
-                    .withRisks(
+                    .with(
+                            CassandraAccessFiles.access(settings),
                             new AcceptedRisks(
                                     settings.allowSeveralDatacenters(),
-                                    settings.allowPeriodicSync()))
-                    .joiningSmallMessages(settings.joinSmallMessages());
+                                    settings.allowPeriodicSync()),
+                            settings.joinSmallMessages());
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException("culver.cassandra: " + e.getMessage(), e);
         }

@@ -71,7 +71,9 @@ public record CassandraConfig(
                 joinsSmallMessages);
     }
 
-    public CassandraConfig withAccess(CassandraAccess access) {
+    /** The same keyspace, with the operator's other settings. */
+    public CassandraConfig with(
+            CassandraAccess access, AcceptedRisks risks, boolean joinsSmallMessages) {
         return new CassandraConfig(
                 contactPoints,
                 localDatacenter,
@@ -82,32 +84,5 @@ public record CassandraConfig(
                 access,
                 risks,
                 joinsSmallMessages);
-    }
-
-    public CassandraConfig withRisks(AcceptedRisks risks) {
-        return new CassandraConfig(
-                contactPoints,
-                localDatacenter,
-                keyspace,
-                replicationFactor,
-                connectTimeout,
-                requestTimeout,
-                access,
-                risks,
-                joinsSmallMessages);
-    }
-
-    /** With small messages beside their metadata. */
-    public CassandraConfig joiningSmallMessages(boolean joins) {
-        return new CassandraConfig(
-                contactPoints,
-                localDatacenter,
-                keyspace,
-                replicationFactor,
-                connectTimeout,
-                requestTimeout,
-                access,
-                risks,
-                joins);
     }
 }

@@ -27,7 +27,7 @@ class CassandraStoreIT extends StoreContracts {
         SharedCassandra.createAsBeforeSmallMessagesWereJoined(config);
         store = SharedCassandra.open(config);
         other = SharedCassandra.open(config);
-        joining = SharedCassandra.open(config.joiningSmallMessages(true));
+        joining = SharedCassandra.open(config.with(config.access(), config.risks(), true));
     }
 
     @AfterAll
