@@ -14,7 +14,6 @@ import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
-import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
 import java.time.Instant;
@@ -58,7 +57,7 @@ public record BringBack(
                 List<EmailId> emailIds,
         @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
                 boolean preview)
-        implements Operation<PastTopic, Recovery>, Recovery.Recovers {
+        implements Recovery.Recovers {
     @Override
     public Audit audit() {
         return Audit.of(preview ? "preview-bring-back" : "bring-back").withAccount(account);

@@ -113,7 +113,7 @@ public record Recovery(
     }
 
     /** An operation that brings mail back. Only its previews are quick. */
-    interface Recovers extends Operation<PastTopic, Recovery> {
+    interface Recovers extends Operation.WithProgress<PastTopic, Recovery> {
         LoginName account();
 
         boolean preview();
@@ -121,11 +121,6 @@ public record Recovery(
         @Override
         default boolean isTask() {
             return !preview();
-        }
-
-        @Override
-        default Recovery run(Call<PastTopic> on) {
-            return run(on, _ -> {});
         }
     }
 

@@ -7,7 +7,6 @@ import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
-import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
 import java.time.Instant;
@@ -44,7 +43,7 @@ public record RestoreMailboxes(
                 Optional<MailboxName> into,
         @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
                 boolean preview)
-        implements Operation<PastTopic, Recovery>, Recovery.Recovers {
+        implements Recovery.Recovers {
     @Override
     public Audit audit() {
         return Audit.of(preview ? "preview-restore" : "restore-mailboxes").withAccount(account);

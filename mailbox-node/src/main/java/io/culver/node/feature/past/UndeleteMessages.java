@@ -8,7 +8,6 @@ import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
-import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
 import java.time.Instant;
@@ -50,7 +49,7 @@ public record UndeleteMessages(
                 Optional<MailboxName> into,
         @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
                 boolean preview)
-        implements Operation<PastTopic, Recovery>, Recovery.Recovers {
+        implements Recovery.Recovers {
     @Override
     public Audit audit() {
         return Audit.of(preview ? "preview-undelete" : "undelete-messages").withAccount(account);

@@ -11,7 +11,6 @@ import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
-import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
 import io.culver.node.frame.api.WrongUsage;
@@ -68,7 +67,7 @@ public record Undo(
                 Optional<Instant> until,
         @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
                 boolean preview)
-        implements Operation<PastTopic, Recovery>, Recovery.Recovers {
+        implements Recovery.Recovers {
     public Undo {
         if (sessions.isEmpty() && credential.isEmpty() && program.isEmpty() && guest.isEmpty()) {
             throw new WrongUsage(

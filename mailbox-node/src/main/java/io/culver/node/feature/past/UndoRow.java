@@ -10,7 +10,6 @@ import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
-import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
 import java.util.ArrayList;
@@ -41,7 +40,7 @@ public record UndoRow(
                 List<EmailId> emailIds,
         @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
                 boolean preview)
-        implements Operation<PastTopic, Recovery>, Recovery.Recovers {
+        implements Recovery.Recovers {
     @Override
     public Audit audit() {
         return Audit.of(preview ? "preview-undo-row" : "undo-row").withAccount(account);
