@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class Groups {
     private static final Logger log = LoggerFactory.getLogger(Groups.class);
 
-    /** Has a record of each group that ever had users. Versions before 0.4 know no other list. */
+    /** Has a record of each group that ever had users. Versions before 0.4 kept no other list. */
     private static final AccountId ALL = new AccountId(new UUID(0, 2));
 
     /** Of the index of all groups: 100,000 rows each are three million groups. */

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param frontEnds those of IMAP; each connects to all nodes at its first login
  * @param bucket absent if none is configured
  * @param tasks absent if the store does not respond
- * @param version that of the node which has made this report; absent before 0.4
+ * @param version that of the node which has made this report
  * @param copySince when this store was restored from a backup, until it is declared the original
  * @param lastBackup when it began; absent before the first one
  * @param health absent before 0.6
@@ -43,7 +43,7 @@ public record ClusterState(
      *
      * @param weight from 0 to 100: its share of the accounts, compared with a node that is ready
      * @param answering whether it has made this report
-     * @param version absent before 0.4, and if it does not respond
+     * @param version absent if it does not respond
      */
     public record MailboxNode(
             String name,

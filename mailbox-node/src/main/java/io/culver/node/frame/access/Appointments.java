@@ -54,7 +54,7 @@ public final class Appointments implements DirectoryWatcher {
 
     /**
      * Whether an appointed account now has a name in another domain. Each call checks this, as the
-     * renaming node may have died, or be of version 0.4.
+     * renaming node may have died.
      */
     static boolean hasLeft(Administrator it, LoginName login, NameForms forms) {
         return it.isAppointment() && !forms.domainOf(login).equals(forms.domainOf(it.name()));

@@ -6,7 +6,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Gives a stored JSON object a first field with a CRC-32C of its place and its other fields.
- * Version 0.3 skips the field, and writes objects without it.
+ * Objects that version 0.3 has written lack the field.
  */
 public final class ChecksummedJson {
     private static final String START = "{\"crc32c\":\"";

@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Keeps the index of a list complete. Earlier nodes write only the list, so the index is not used
- * beside them, and is filled again after each start. Thread-safe.
+ * Keeps the index of a list complete. Nodes of earlier releases write only the list, so the index
+ * is not used beside them, and is filled again after each start. Thread-safe.
  */
 public final class ListIndex {
     private static final Duration PERIOD = Duration.ofSeconds(20);

@@ -22,7 +22,7 @@ public final class TrailSections {
                     new Bound("92", "one a day"),
                     Fate.ofAccount(SHIPPED, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL));
 
-    /** Only nodes of 0.4 add lines here. They cannot read other kinds, and keep only 50 lines. */
+    /** The lines that version 0.4 has written: at most 50 for each account. */
     static final Section OF_0_4 =
             new Section(
                     "access-XYZ",

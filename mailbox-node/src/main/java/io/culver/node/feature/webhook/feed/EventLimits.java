@@ -5,7 +5,7 @@ import java.time.Duration;
 /** The bounds of events and their receivers, with their reasons. */
 public final class EventLimits {
     /**
-     * Receivers with rows of their own, as version 0.3 has them. Each costs the nodes together
+     * Receivers with rows of their own, as version 0.3 added them. Each costs the nodes together
      * 1,032 reads every five minutes.
      */
     public static final int RECEIVERS = 100;

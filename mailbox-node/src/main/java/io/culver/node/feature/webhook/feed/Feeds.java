@@ -138,7 +138,10 @@ public final class Feeds implements LogReceiver, AutoCloseable {
         return feeds;
     }
 
-    /** The receivers that were added beside version 0.3, whose positions have rows of their own. */
+    /**
+     * The receivers that were added by or beside version 0.3, whose positions have rows of their
+     * own.
+     */
     public Stream<LogPositions.Receiver> withOwnRows() {
         return known.common().stream()
                 .flatMap(it ->
