@@ -7,7 +7,6 @@ import io.culver.model.MailException;
 import io.culver.node.feature.hold.store.Matter;
 import io.culver.node.feature.hold.store.MatterName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -23,6 +22,7 @@ import java.util.Map;
  */
 @Description(
         name = "hold add",
+        audit = "add-hold",
         right = Right.HOLDS,
         limitsItself = true,
         json = true,
@@ -47,11 +47,6 @@ public record AddHold(
 
     public static AddHold of(String matter, LoginName... accounts) {
         return new AddHold(new MatterName(matter), List.of(accounts), List.of());
-    }
-
-    @Override
-    public Audit audit() {
-        return matter.audit("add-hold");
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.culver.node.feature.hold;
 import io.culver.node.feature.hold.store.Matter;
 import io.culver.node.feature.hold.store.MatterName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -14,6 +13,7 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code PERMISSION_DENIED} for the person who has made the request. */
 @Description(
         name = "hold approve",
+        audit = "approve-hold-request",
         right = Right.HOLDS,
         limitsItself = true,
         json = true,
@@ -26,11 +26,6 @@ public record ApproveRequest(
         @Argument(label = "MATTER", text = MatterName.TEXT) MatterName matter,
         @Argument(label = "REQUEST", text = "The number of the request.") long request)
         implements Operation<HoldTopic, OpenRequest> {
-    @Override
-    public Audit audit() {
-        return matter.audit("approve-hold-request");
-    }
-
     @Override
     public OpenRequest run(Call<HoldTopic> on) {
         Matter found = on.topic().matters().require(matter, on.caller());

@@ -12,7 +12,6 @@ import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.feature.hold.store.Matter;
 import io.culver.node.feature.hold.store.MatterName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -27,6 +26,7 @@ import java.util.stream.Collectors;
 /** Fails as {@link Approvals#begin}. */
 @Description(
         name = "hold release",
+        audit = "release-hold",
         right = Right.HOLDS,
         limitsItself = true,
         json = true,
@@ -45,11 +45,6 @@ public record ReleaseHold(
 
     public static ReleaseHold of(String matter, LoginName... accounts) {
         return new ReleaseHold(new MatterName(matter), List.of(accounts), List.of());
-    }
-
-    @Override
-    public Audit audit() {
-        return matter.audit("release-hold");
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.culver.node.feature.hold.store.Matter;
 import io.culver.node.feature.hold.store.MatterAction;
 import io.culver.node.feature.hold.store.MatterName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -22,6 +21,7 @@ import java.util.stream.Collectors;
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "hold show",
+        audit = "show-hold",
         right = Right.HOLDS,
         reads = true,
         limitsItself = true,
@@ -51,11 +51,6 @@ public record ShowHold(@Argument(label = "MATTER", text = MatterName.TEXT) Matte
             List<KeptAccount> accounts,
             List<OpenRequest> requests,
             List<Action> actions) {}
-
-    @Override
-    public Audit audit() {
-        return matter.audit("show-hold");
-    }
 
     @Override
     public Shown run(Call<HoldTopic> on) {

@@ -4,7 +4,6 @@ import io.culver.node.feature.hold.store.HoldRequest;
 import io.culver.node.feature.hold.store.Matter;
 import io.culver.node.feature.hold.store.MatterName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -15,6 +14,7 @@ import io.culver.node.frame.api.Right;
 /** Fails with {@code PERMISSION_DENIED} for an officer who has neither made nor approved it. */
 @Description(
         name = "hold withdraw",
+        audit = "withdraw-hold-request",
         right = Right.HOLDS,
         limitsItself = true,
         json = true,
@@ -29,11 +29,6 @@ public record WithdrawRequest(
         implements Operation<HoldTopic, WithdrawRequest.Withdrawn> {
     /** What can no longer be approved or carried out. */
     public record Withdrawn(long request, HoldRequest.Purpose purpose) {}
-
-    @Override
-    public Audit audit() {
-        return matter.audit("withdraw-hold-request");
-    }
 
     @Override
     public Withdrawn run(Call<HoldTopic> on) {

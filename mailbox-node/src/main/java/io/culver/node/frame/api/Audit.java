@@ -13,6 +13,11 @@ import io.culver.proto.log.LogFacts;
  * @param action its {@code event.action}, such as {@code disable-account}
  */
 public record Audit(String action, String account, String newName, String group) {
+    /** An argument that is no account or domain, and stands in their place. */
+    public interface Subject {
+        Audit audit(String action);
+    }
+
     public static Audit of(String action) {
         return new Audit(action, "", "", "");
     }

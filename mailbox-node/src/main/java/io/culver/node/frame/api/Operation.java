@@ -19,15 +19,18 @@ public interface Operation<T extends Topic, R extends Record> {
 
     /**
      * What the audit log records of this call: {@link Description#audit}, with the required
-     * argument {@code account} or else {@code domain}.
+     * argument {@code account}, {@code domain} or {@code matter}.
      */
     default Audit audit() {
         OperationType type = OperationType.of(this);
-        Audit action = Audit.of(type.description().audit());
+        Audit plain = Audit.of(type.description().audit());
         return type.required(this, "account", LoginName.class)
-                .map(action::withAccount)
-                .or(() -> type.required(this, "domain", DomainName.class).map(action::withDomain))
-                .orElse(action);
+                .map(plain::withAccount)
+                .or(() -> type.required(this, "domain", DomainName.class).map(plain::withDomain))
+                .or(() ->
+                        type.required(this, "matter", Audit.Subject.class)
+                                .map(it -> it.audit(plain.action())))
+                .orElse(plain);
     }
 
     /** Does the work, on a mailbox node. Refuses with a {@link io.culver.model.MailException}. */

@@ -55,7 +55,10 @@ public record OperationType(Class<? extends Operation<?, ?>> record) {
     /** The value of an operation's argument, if it has a required one of this name and type. */
     <V> Optional<V> required(Operation<?, ?> operation, String name, Class<V> type) {
         return arguments().stream()
-                .filter(it -> it.isRequired() && it.name().equals(name) && it.type() == type)
+                .filter(it ->
+                        it.isRequired()
+                                && it.name().equals(name)
+                                && type.isAssignableFrom(it.type()))
                 .findAny()
                 .map(it -> type.cast(it.values(operation).getFirst()));
     }

@@ -3,7 +3,6 @@ package io.culver.node.feature.hold.evidence;
 import io.culver.node.feature.hold.store.HoldRequest.Purpose;
 import io.culver.node.feature.hold.store.MatterName;
 import io.culver.node.frame.api.Argument;
-import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
@@ -17,6 +16,7 @@ import java.util.function.Consumer;
 /** Fails with {@code CANNOT} until it is approved. An interrupted task begins anew. */
 @Description(
         name = "hold search",
+        audit = "search-hold",
         right = Right.HOLDS,
         limitsItself = true,
         task = true,
@@ -68,11 +68,6 @@ public record SearchHold(
     private Query query() {
         return new Query(
                 custodians, since, before, from, to, address, subject, text, withDocuments);
-    }
-
-    @Override
-    public Audit audit() {
-        return matter.audit("search-hold");
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * The name of a matter, such as {@code order-17}. That of a domain's matter ends with the domain:
  * {@code order-17@example.org}.
  */
-public record MatterName(String value) implements TextValue {
+public record MatterName(String value) implements TextValue, Audit.Subject {
     /** The help text of the argument. */
     public static final String TEXT =
             "The matter, such as order-17. A domain's own is NAME@DOMAIN.";
@@ -53,6 +53,7 @@ public record MatterName(String value) implements TextValue {
     }
 
     /** The target has a space, which no name of an account has. */
+    @Override
     public Audit audit(String action) {
         return new Audit(action, "matter " + value, "", "");
     }
