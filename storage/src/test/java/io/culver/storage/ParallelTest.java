@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -68,7 +69,7 @@ class ParallelTest {
         Function<Integer, Integer> step =
                 value -> {
                     assertTrue(room.tryAcquire());
-                    Thread.yield();
+                    LockSupport.parkNanos(1); // lets other steps run meanwhile
                     room.release();
                     return value;
                 };

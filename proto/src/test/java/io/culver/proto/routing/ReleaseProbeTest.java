@@ -67,7 +67,7 @@ class ReleaseProbeTest {
 
     private void await(Ring ring, Map<String, Weight> weights) throws InterruptedException {
         while (!ring.routes().weights().equals(weights)) {
-            assertTrue(changes.tryAcquire(1, TimeUnit.MINUTES), "still " + ring.routes());
+            assertTrue(changes.tryAcquire(1, TimeUnit.MINUTES), "still " + ring.routes().weights());
         }
     }
 

@@ -12,8 +12,8 @@ import io.culver.model.Octets;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.proto.UidSetCodec;
-import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
+import io.culver.proto.mailbox.v1.ImportRequest;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.transfer.grpc.AccountMail;
 import io.culver.transfer.mailfile.FoundMessage;
@@ -115,13 +115,12 @@ class UploadQueueTest {
                 new LinkedBlockingQueue<>();
 
         @Override
-        public StreamObserver<AppendRequest> append(StreamObserver<AppendResponse> response) {
+        public StreamObserver<ImportRequest> import_(StreamObserver<AppendResponse> response) {
             return new StreamObserver<>() {
                 @Override
-                public void onNext(AppendRequest request) {
-                    if (!request.hasStart()) {
-                        received.add(request.getOctets().toStringUtf8());
-                    }
+                public void onNext(ImportRequest request) {
+                    request.getPiecesList()
+                            .forEach(it -> received.add(it.getOctets().toStringUtf8()));
                 }
 
                 @Override
