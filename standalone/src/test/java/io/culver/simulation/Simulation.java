@@ -250,7 +250,12 @@ final class Simulation implements SimulationContext {
         var history = new HistoryChecker(this, sharedStore, settings);
         history.checkRetainedHistory();
         operator.undelete();
+        // Front ends check their grants every ten seconds, which is too often for the weeks that
+        // pass now.
+        frontEnds.forEach(it -> it.process().kill());
+        auditorProcess.pause();
         history.checkDeletion(faultInjector, it -> faultRates = it);
+        auditorProcess.resume();
         auditor.audit();
         scheduler.stop();
     }
