@@ -202,22 +202,6 @@ class BrokenWatchTest {
         }
     }
 
-    /** The account's node has an older version, which does not support NOTIFY. Rule G17. */
-    @Test
-    void notifyEndsIfTheNodeDoesNotSupportIt() {
-        String notify = "NOTIFY SET (personal (MessageNew MessageExpunge))";
-        try (ImapClient reader = selected();
-                ImapClient writer = selected()) {
-            reader.command(notify).orThrow();
-            HOST.node().refuse(ChangesGrpc.getNewsMethod(), Status.UNIMPLEMENTED);
-            writer.append("INBOX", MESSAGE).orThrow();
-            assertTrue(next(reader).startsWith("* OK [NOTIFICATIONOVERFLOW] "));
-            assertTrue(writer.command(notify).tagged().text().contains("[NOTIFICATIONOVERFLOW]"));
-            HOST.node().refuse(ChangesGrpc.getNewsMethod(), Status.OK);
-            assertEquals(List.of("* 1 EXISTS"), texts(reader.command("NOOP").orThrow().untagged()));
-        }
-    }
-
     private static String next(ImapClient client) {
         while (true) {
             ResponseLine line = client.read();

@@ -10,8 +10,6 @@ import io.culver.imap.store.Account;
 import io.culver.model.AccountNews;
 import io.culver.model.AccountNews.Event;
 import io.culver.model.FlagsOf;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.MailboxDelta;
 import io.culver.model.ModSeq;
 import io.culver.model.UidSet;
@@ -144,11 +142,6 @@ final class ActiveNotifications implements NotificationPolicy {
 
     /** The changes since the last notification; empty if they are no longer available. */
     private Optional<AccountNews> news(Account account, ModSeq upTo) {
-        try {
-            return Optional.of(account.news(announced, upTo)).filter(news -> !news.isWhole());
-        } catch (MailException refusal) {
-            refusal.rethrowUnless(MailError.CANNOT);
-            return Optional.empty();
-        }
+        return Optional.of(account.news(announced, upTo)).filter(news -> !news.isWhole());
     }
 }

@@ -73,13 +73,7 @@ final class Notify implements Command.Authenticated<Notify.Request> {
             state.session().setNotifications(NotificationPolicy.WITH_COMMANDS);
             return Reply.ok("NOTIFY completed");
         }
-        AccountNews now;
-        try {
-            now = state.account().news(ModSeq.ZERO, ModSeq.ZERO);
-        } catch (MailException refusal) {
-            refusal.rethrowUnless(MailError.CANNOT);
-            return Reply.no(Code.NOTIFICATIONOVERFLOW, "Notifications are unavailable");
-        }
+        AccountNews now = state.account().news(ModSeq.ZERO, ModSeq.ZERO);
         RequestedEvents events = request.events().get();
         if (request.sendsStatus()) {
             sendAll(now, events, state, out);
