@@ -34,7 +34,13 @@ import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.HandoverSettings;
 import io.culver.testkit.net.ReservedPort;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.Status;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -83,6 +89,21 @@ class MembershipTest {
         }
     }
 
+    /**
+     * Beside a node that does not say what would move, another one takes its whole time to join.
+     */
+    private static final class WithoutOffers implements ServerInterceptor {
+        @Override
+        public <Q, R> ServerCall.Listener<Q> interceptCall(
+                ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+            if (!"ListMoving".equals(call.getMethodDescriptor().getBareMethodName())) {
+                return next.startCall(call, headers);
+            }
+            call.close(Status.UNAVAILABLE, new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
+    }
+
     @BeforeEach
     void prepare() throws IOException {
         ACCOUNTS.forEach(store.accountLog()::create);
@@ -106,13 +127,13 @@ class MembershipTest {
     }
 
     @Test
-    void aNodeJoinsInStepsAndLoadsAheadAlsoBesideOneWithoutWeights() {
+    void aNodeJoinsInStepsAndLoadsAheadAlsoBesideOneWithoutOffers() {
         Node first = start(0, true, LONG);
         awaitFull(1, caller.ring());
-        Node earlier = start(1, false, LONG);
+        Node mute = start(1, false, Duration.ZERO);
         awaitFull(2, caller.ring(), first.ring);
         useAll();
-        long before = first.loads() + earlier.loads();
+        long before = first.loads() + mute.loads();
 
         Node joining = start(2, true, Duration.ofSeconds(3));
         await(() -> percents.size() > 2);
@@ -122,7 +143,7 @@ class MembershipTest {
         assertTrue(joining.loads() > 0, "loaded before any call");
         useAll();
         assertEquals(owned(joining), joining.loads());
-        assertEquals(before, first.loads() + earlier.loads());
+        assertEquals(before, first.loads() + mute.loads());
     }
 
     @Test
@@ -143,7 +164,7 @@ class MembershipTest {
 
     @Test
     void aJoiningNodeServesEverythingWhenTheOnlyOtherIsKilled() {
-        Node first = start(0, false, LONG);
+        Node first = start(0, false, Duration.ZERO);
         Node joining = start(1, true, LONG);
         await(() -> caller.ring().ready().size() == 2);
 
@@ -160,7 +181,7 @@ class MembershipTest {
     void announcesChangesToWhereAFrontEndWithoutWeightsWatches() {
         Node first = start(0, true, LONG);
         awaitFull(1, caller.ring());
-        var _ = start(1, false, LONG);
+        var _ = start(1, false, Duration.ZERO);
         awaitFull(2, caller.ring(), first.ring);
         Node joining = start(2, true, Duration.ofHours(1));
         await(() -> caller.ring().ready().size() == 3 && first.ring.ready().size() == 3);
@@ -189,7 +210,10 @@ class MembershipTest {
         var peers = new PeerNodes(caller, _ -> false, Runnable::run);
         assertFalse(peers.areAllReady());
         List<Node> all =
-                List.of(start(0, false, LONG), start(1, false, LONG), start(2, false, LONG));
+                List.of(
+                        start(0, false, Duration.ZERO),
+                        start(1, false, Duration.ZERO),
+                        start(2, false, Duration.ZERO));
         await(peers::areAllReady);
 
         all.getFirst().server.shutdownNow();
@@ -231,7 +255,7 @@ class MembershipTest {
         return Nodes.of(channel, ring);
     }
 
-    private Node start(int index, boolean hasWeights, Duration joinTime) {
+    private Node start(int index, boolean makesOffers, Duration joinTime) {
         String name = names.get(index);
         Nodes nodes = connect();
         int running = caller.ring().ready().size();
@@ -273,12 +297,17 @@ class MembershipTest {
                         new SameStore(nodes, store.layout().get().id()),
                         meters);
         InetSocketAddress address = Addresses.parse("node", name);
-        var services = hasWeights ? membership.beside(service.services()) : service.services();
+        var services =
+                membership.beside(service.services()).stream()
+                        .map(it ->
+                                makesOffers
+                                        ? it
+                                        : ServerInterceptors.intercept(it, new WithoutOffers()))
+                        .toList();
         Server server = GrpcServers.network(address, services, service.threads());
         parts.add(GrpcServers.closing(server, service::leave, membership::end));
-        if (hasWeights) {
-            parts.add(membership.join());
-        }
+
+        parts.add(membership.join());
         return new Node(name, meters, nodes.ring(), server, parts);
     }
 
