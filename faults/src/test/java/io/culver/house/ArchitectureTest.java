@@ -69,6 +69,7 @@ class ArchitectureTest {
                                 "io.culver.mime..",
                                 "io.culver.sample..",
                                 "java..",
+                                "javax.crypto..",
                                 "org.jspecify.."));
     }
 

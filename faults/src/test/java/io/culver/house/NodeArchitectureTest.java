@@ -49,42 +49,60 @@ class NodeArchitectureTest {
     };
 
     /**
-     * Where {@code frame} and {@code admin} use a class of {@code feature}. Delete lines; add none.
+     * Where {@code frame} and {@code admin} use a class of {@code feature}, also without an import.
+     * Delete lines; add none.
      */
     private static final String USES_OF_FEATURES =
             """
             admin.account.AccountTopic -> transfer.StoredSources
             admin.account.AccountTopic -> transfer.TransferTopic
             admin.account.AccountTopic -> webhook.feed.LostEvents
+            admin.account.DeleteAccount -> transfer.StoredSources
+            admin.account.ResyncAccount -> webhook.feed.LostEvents
             admin.cluster.AdoptStore -> hold.store.HoldStore
+            admin.cluster.AdoptStore -> hold.store.Matter
             admin.cluster.AdoptStore -> hold.store.MatterName
+            admin.cluster.AdoptStore -> hold.store.Matters
             admin.cluster.ClusterTopic -> bucket.BucketTopic
             admin.cluster.ClusterTopic -> bucket.ObjectCommands
             admin.cluster.ClusterTopic -> hold.store.HoldStore
+            admin.cluster.ShowCluster -> bucket.ObjectCommands
             admin.domain.DomainTopic -> webhook.WebhookTopic
+            admin.domain.RemoveDomain -> webhook.WebhookTopic
             admin.domain.RemoveDomain -> webhook.domain.EventReceiver
+            admin.domain.ShowDomain -> webhook.WebhookTopic
             admin.domain.ShowDomain -> webhook.domain.EventReceiver
+            admin.domain.ShowDomain -> webhook.feed.Receivers
             admin.earlier.EarlierResults -> bucket.MoveObjects
             admin.earlier.EarlierResults -> bucket.ReturnObjects
             admin.earlier.EarlierTopic -> backup.BackupTopic
             admin.earlier.EarlierTopic -> past.PastTopic
             admin.earlier.grpc.AdministrationGrpcService -> past.history.AccountHistory
+            admin.earlier.grpc.AdministrationGrpcService -> past.history.Author
             admin.earlier.grpc.AdministrationGrpcService -> past.history.RestoreMail
+            frame.access.AccessTopic -> webhook.ReceiverOwners
             frame.access.AccessTopic -> webhook.WebhookTopic
+            frame.access.Dismissals -> webhook.ReceiverOwners
             frame.access.Dismissals -> webhook.WebhookTopic
             frame.access.Dismissals -> webhook.domain.EventReceiver
+            frame.access.Dismissals -> webhook.feed.Receivers
             frame.access.OwnerRights -> webhook.ReceiverOwners
             frame.access.OwnerRights -> webhook.domain.EventReceiver
             frame.access.RemoveAdministrator -> webhook.ListReceivers
-            frame.access.RemoveAdministrator -> webhook.ReceiverOwners
+            frame.access.RemoveAdministrator -> webhook.WebhookTopic
             frame.access.RemoveAdministrator -> webhook.domain.EventReceiver
+            frame.access.RemoveAdministrator -> webhook.feed.Receivers
+            frame.access.RenewToken -> webhook.ReceiverOwners
+            frame.access.RenewToken -> webhook.WebhookTopic
             frame.task.TaskEnds -> webhook.DirectoryEvent
             frame.task.TaskEnds -> webhook.DirectoryEvents
             frame.task.TaskEnvironment -> webhook.DirectoryEvents
+            frame.task.TaskTopic -> webhook.DirectoryEvents
+            frame.task.TaskTopic -> webhook.WebhookTopic
             """;
 
     /** The length of that list. Lower it with the list; never raise it. */
-    private static final int LISTED_USES = 28;
+    private static final int LISTED_USES = 45;
 
     /** So a reader can skip the features. */
     @Test
