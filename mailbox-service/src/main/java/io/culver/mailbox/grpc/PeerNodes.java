@@ -97,7 +97,7 @@ public final class PeerNodes implements Peers {
 
     @Override
     public Optional<String> tooOld() {
-        return nodes.ring().tooOld();
+        return nodes.ring().tooOld().stream().findFirst();
     }
 
     @Override

@@ -60,6 +60,7 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
         this.weight = weight;
         this.accounts = accounts;
         this.ring = ring;
+        ring.listenToTooOld(weight::repeat);
     }
 
     /** The service, which knows the connection of each call. */
@@ -80,13 +81,15 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
     }
 
     /** Needs no flow control: a node sends about 200 small messages in its life. */
-    private record Follower(StreamObserver<NodeWeight> responses) implements OwnWeight.Follower {
+    private record Follower(StreamObserver<NodeWeight> responses, Ring ring)
+            implements OwnWeight.Follower {
         @Override
         public void changed(Weight weight) {
             responses.onNext(
                     NodeWeight.newBuilder()
                             .setPercent(weight.percent())
                             .setLeaving(weight.isLeaving())
+                            .addAllTooOld(ring.tooOld())
                             .build());
         }
 
@@ -98,7 +101,7 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
 
     @Override
     public void follow(FollowWeightRequest request, StreamObserver<NodeWeight> responses) {
-        var follower = new Follower(responses);
+        var follower = new Follower(responses, ring);
         Roster.Member member = member(request);
         if (responses instanceof ServerCallStreamObserver<NodeWeight> call) {
             call.setOnCancelHandler(() -> {

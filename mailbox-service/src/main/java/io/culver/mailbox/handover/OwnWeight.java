@@ -49,6 +49,11 @@ public final class OwnWeight implements AutoCloseable {
         }
     }
 
+    /** Sends the present weight again, with whatever followers add to it. */
+    public synchronized void repeat() {
+        set(weight);
+    }
+
     /** Marks the node as leaving, and returns its weight. */
     synchronized Weight beginLeaving() {
         set(new Weight(weight.percent(), true));

@@ -28,7 +28,12 @@ import java.util.function.Predicate;
  * @param usesTls whether the node checks that role
  */
 record ReleaseProbe(
-        Channel node, String role, boolean usesTls, Runnable ifRecent, Runnable ifTooOld) {
+        Channel node,
+        String role,
+        boolean usesTls,
+        Runnable ifRecent,
+        Runnable ifUnknown,
+        Runnable ifTooOld) {
     void start() {
         // Each role may call this method of 0.6. The request names no process, so none leaves.
         WeightsGrpc.newStub(node)
@@ -50,10 +55,8 @@ record ReleaseProbe(
             var request = ExpandGroupRequest.newBuilder().setAddress("probe@invalid").build();
             DirectoryGrpc.newStub(node).expandGroup(request, lastAnswer(_ -> true));
         } else {
-            // The other front ends may call no method of 0.5, and a refusal would look like an
-            // attack. They are safe at nodes of 0.3 and 0.4, and recognize older ones by their
-            // missing weights.
-            ifRecent.run();
+            // The other front ends may call no method of 0.5. A refusal would look like an attack.
+            ifUnknown.run();
         }
     }
 

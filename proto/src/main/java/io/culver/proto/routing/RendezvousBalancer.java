@@ -170,7 +170,15 @@ final class RendezvousBalancer extends LoadBalancer {
     private void weigh(Node node, Weight weight) {
         node.weight = weight;
         node.isNew = false;
+        nodes.values().stream().filter(this::isReportedTooOld).toList().forEach(this::refuse);
         publish();
+    }
+
+    private boolean isReportedTooOld(Node node) {
+        return node.weights != null
+                && node.weights.mayBeTooOld()
+                && nodes.values().stream()
+                        .anyMatch(it -> it.weights != null && it.weights.reportsTooOld(node.name));
     }
 
     /** The node counts as failed until its next connection, which may lead to an upgraded one. */
@@ -181,6 +189,7 @@ final class RendezvousBalancer extends LoadBalancer {
                 .addKeyValue("reason", reason)
                 .log("Mailbox node is too old, and gets no calls");
         lastFailure = Status.UNAVAILABLE.withDescription(reason);
+        node.stopFollowing();
         node.state = TRANSIENT_FAILURE;
         node.isTooOld = true;
         node.isNew = false;

@@ -20,13 +20,14 @@ public final class Ring {
     private final LongAdder calls = new LongAdder();
     private final LongAdder detours = new LongAdder();
     private final List<Runnable> weightListeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> tooOldListeners = new CopyOnWriteArrayList<>();
     private final LongAdder losses = new LongAdder();
     private final CountDownLatch firstAnswers = new CountDownLatch(1);
     private final boolean isWeighted;
     private volatile boolean usesTls;
     private volatile Routes routes;
     private volatile Set<String> known = Set.of();
-    private volatile Optional<String> tooOld = Optional.empty();
+    private volatile List<String> tooOld = List.of();
     private volatile Optional<Introduction> introduction = Optional.empty();
 
     Ring(Set<String> ready, boolean isWeighted) {
@@ -72,20 +73,26 @@ public final class Ring {
 
     void found(Set<String> nodes, Set<String> tooOldNodes) {
         known = Set.copyOf(nodes);
-        tooOld = tooOldNodes.stream().sorted().findFirst();
+        List<String> before = tooOld;
+        tooOld = tooOldNodes.stream().sorted().toList();
+        if (!tooOld.equals(before)) {
+            tooOldListeners.forEach(Runnable::run);
+        }
     }
 
-    /**
-     * A connected mailbox node of a release before {@link Release#OLDEST_NEIGHBOUR}. It is not
-     * ready.
-     */
-    public Optional<String> tooOld() {
+    /** As {@link #listen}, for changes of {@link #tooOld}. */
+    public void listenToTooOld(Runnable listener) {
+        tooOldListeners.add(listener);
+    }
+
+    /** The connected mailbox nodes before {@link Release#OLDEST_NEIGHBOUR}. They are not ready. */
+    public List<String> tooOld() {
         return tooOld;
     }
 
     /** Names such a node, and what the operator must do. */
     public static String describeTooOld(String node) {
-        return "mailbox node %s runs a version before %s, which cannot work beside %s: upgrade the cluster to 0.6 first, or stop all its old mailbox nodes"
+        return "mailbox node %s runs a version before %s, which cannot work beside %s: stop all such nodes, or upgrade the cluster to 0.6 first"
                 .formatted(node, Release.OLDEST_NEIGHBOUR, Release.latest());
     }
 

@@ -8,6 +8,7 @@ import io.grpc.Context;
 import io.grpc.LoadBalancer;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -29,6 +30,8 @@ final class WeightStream implements StreamObserver<NodeWeight> {
     private final Context.CancellableContext context = Context.ROOT.withCancellation();
 
     private boolean hasWeight;
+    private boolean mayBeTooOld;
+    private List<String> reportedTooOld = List.of();
 
     WeightStream(
             Channel node,
@@ -55,8 +58,23 @@ final class WeightStream implements StreamObserver<NodeWeight> {
                         request.getRole(),
                         usesTls,
                         () -> whileOpen(this::open),
+                        () -> whileOpen(this::openInDoubt),
                         () -> whileOpen(ifTooOld));
         context.run(probe::start);
+    }
+
+    private void openInDoubt() {
+        mayBeTooOld = true;
+        open();
+    }
+
+    /** Whether only the report of another node can show that this one is too old. */
+    boolean mayBeTooOld() {
+        return mayBeTooOld;
+    }
+
+    boolean reportsTooOld(String other) {
+        return reportedTooOld.contains(other);
     }
 
     private void open() {
@@ -75,6 +93,7 @@ final class WeightStream implements StreamObserver<NodeWeight> {
         var weight = new Weight(Math.clamp(message.getPercent(), 0, 100), message.getLeaving());
         whileOpen(() -> {
             hasWeight = true;
+            reportedTooOld = message.getTooOldList();
             listener.accept(weight);
         });
     }

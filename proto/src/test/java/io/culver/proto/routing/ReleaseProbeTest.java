@@ -20,8 +20,8 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
@@ -58,10 +58,10 @@ class ReleaseProbeTest {
         return ring;
     }
 
-    private Optional<String> tooOldFor(String role) {
+    private List<String> tooOldFor(String role) {
         Ring ring = connect(role);
         ring.awaitFirstAnswers(Duration.ofMinutes(1));
-        assertEquals(ring.tooOld().isPresent() ? Set.of() : Set.of(node), ring.ready());
+        assertEquals(ring.tooOld().isEmpty() ? Set.of(node) : Set.of(), ring.ready());
         return ring.tooOld();
     }
 
@@ -91,7 +91,7 @@ class ReleaseProbeTest {
     void eachRoleRecognizesANodeWithoutTheMethods(String role) throws IOException {
         nodes.start(node, fourthOrFifth());
 
-        assertEquals(Optional.of(node), tooOldFor(role));
+        assertEquals(List.of(node), tooOldFor(role));
     }
 
     @ParameterizedTest
@@ -113,7 +113,7 @@ class ReleaseProbeTest {
                     }
                 });
 
-        assertEquals(isTooOld, tooOldFor("mailbox").isPresent());
+        assertEquals(isTooOld, tooOldFor("mailbox").contains(node));
     }
 
     @Test
@@ -129,7 +129,7 @@ class ReleaseProbeTest {
                     }
                 });
 
-        assertEquals(Optional.empty(), tooOldFor("lmtp"));
+        assertEquals(List.of(), tooOldFor("lmtp"));
     }
 
     /** If it tried the method of 0.5, it would take the node for too old. */
@@ -138,7 +138,25 @@ class ReleaseProbeTest {
         usesTls = true;
         nodes.start(node, fourthOrFifth());
 
-        assertEquals(Optional.empty(), tooOldFor("frontend-imap"));
+        assertEquals(List.of(), tooOldFor("frontend-imap"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withTlsAFrontEndBelievesAnotherNodeUnlessItKnowsBetter(boolean isRecent)
+            throws IOException {
+        usesTls = true;
+        String witness = "b-" + UUID.randomUUID();
+        var report = NodeWeight.newBuilder().setPercent(100).addTooOld(node).build();
+        nodes.start(node, isRecent ? recent() : fourthOrFifth());
+        nodes.start(witness, TestNodes.weights(out -> out.onNext(report)));
+
+        Ring ring =
+                nodes.to(it -> introduced(Nodes.weightedRing(it), "frontend-imap"), node, witness)
+                        .ring();
+        ring.awaitFirstAnswers(Duration.ofMinutes(1));
+
+        assertEquals(isRecent ? List.of() : List.of(node), ring.tooOld());
     }
 
     @Test
@@ -146,7 +164,7 @@ class ReleaseProbeTest {
         usesTls = true;
         nodes.start(node);
 
-        assertEquals(Optional.of(node), tooOldFor("frontend-imap"));
+        assertEquals(List.of(node), tooOldFor("frontend-imap"));
     }
 
     @Test
@@ -165,11 +183,11 @@ class ReleaseProbeTest {
         await(ring, Map.of(node, Weight.NONE));
 
         ring.awaitFirstAnswers(Duration.ZERO);
-        assertEquals(Optional.empty(), ring.tooOld());
+        assertEquals(List.of(), ring.tooOld());
 
         unanswered.onError(Status.UNIMPLEMENTED.asException());
         await(ring, Map.of());
-        assertEquals(Optional.of(node), ring.tooOld());
+        assertEquals(List.of(node), ring.tooOld());
     }
 
     @Test
@@ -177,13 +195,13 @@ class ReleaseProbeTest {
         nodes.start(node);
         Ring ring = connect("lmtp");
         ring.awaitFirstAnswers(Duration.ofMinutes(1));
-        assertEquals(Optional.of(node), ring.tooOld());
+        assertEquals(List.of(node), ring.tooOld());
 
         nodes.stop(node);
         nodes.start(node, recent());
         nodes.reconnect();
 
         await(ring, Map.of(node, Weight.FULL));
-        assertEquals(Optional.empty(), ring.tooOld());
+        assertEquals(List.of(), ring.tooOld());
     }
 }

@@ -40,6 +40,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -121,9 +122,9 @@ final class MailboxRole {
 
     /** To be called before the store is opened, which may change its schema. */
     private static void requireNoneTooOld(Ring ring) {
-        Optional<String> node = ring.tooOld();
-        if (node.isPresent()) {
-            throw new ConfigurationException(Ring.describeTooOld(node.get()));
+        List<String> nodes = ring.tooOld();
+        if (!nodes.isEmpty()) {
+            throw new ConfigurationException(Ring.describeTooOld(nodes.getFirst()));
         }
     }
 

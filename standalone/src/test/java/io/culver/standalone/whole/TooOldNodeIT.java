@@ -74,7 +74,7 @@ class TooOldNodeIT {
         for (ProcessRole role : roles) {
             CulverProcess process = launch(role);
             process.awaitOutput(refusal);
-            process.awaitOutput("upgrade the cluster to 0.6 first, or stop all its old");
+            process.awaitOutput("stop all such nodes, or upgrade the cluster to 0.6 first");
             if (role == ProcessRole.MAILBOX) {
                 assertNotEquals(0, process.exit());
             }
@@ -108,12 +108,16 @@ class TooOldNodeIT {
         old.pause();
         CulverProcess node = launch(ProcessRole.MAILBOX).awaitReady();
         assertHas("added", culver("account add bob@example.org --none"));
+        CulverProcess frontEnd = launch(ProcessRole.FRONTEND_IMAP).awaitReady();
 
         old.resume();
         node.awaitOutput(refusal);
+        frontEnd.awaitOutput(refusal); // with TLS, it learns that from the new node
         eventually(() -> culver("account enable bob@example.org").contains(refusal));
         changes.forEach(it -> assertHas(refusal, culver(it)));
         assertHas("bob@example.org", culver("account list"));
+        assertHas("sound", culver("account verify bob@example.org"));
+        eventually(() -> culver("cluster check").contains(oldPort + " (too old"));
         assertOnlyEarlierReadsAreServed();
 
         old.kill();

@@ -44,7 +44,7 @@ public record Health(Verdict verdict, List<Shortfall> faults, List<RunningProces
      *
      * @param part a role, {@code store}, {@code cassandra} for its nodes, or {@code bucket}
      * @param since when the node noticed it; absent if it has been so since the node's start
-     * @param lost the names of those that have vanished without stopping
+     * @param lost the names of those that have vanished without stopping, or are too old
      */
     public record Shortfall(
             String part, int present, int expected, Optional<Instant> since, List<String> lost) {

@@ -154,7 +154,13 @@ public final class HealthCheck {
                         .findFirst()
                         .map(Roster.Loss::time)
                         .or(() -> roster.lastDeparture(name)),
-                losses.stream().map(Roster.Loss::name).toList());
+                Stream.concat(losses.stream().map(Roster.Loss::name), tooOld(role)).toList());
+    }
+
+    private Stream<String> tooOld(ProcessRole role) {
+        return ring(role).stream()
+                .flatMap(it -> it.tooOld().stream())
+                .map(it -> it + " (too old: stop or upgrade it)");
     }
 
     private Optional<Ring> ring(ProcessRole role) {

@@ -22,6 +22,13 @@ public record Audit(String action, String account, String newName, String group)
         return new Audit(action, "", "", "");
     }
 
+    /**
+     * Whether the call only reads, also if its operation can change something with other arguments.
+     */
+    boolean isOfReading() {
+        return action.matches("(find|list|preview|show|verify)-.*");
+    }
+
     public Audit withAccount(LoginName name) {
         return new Audit(action, name.value(), newName, group);
     }

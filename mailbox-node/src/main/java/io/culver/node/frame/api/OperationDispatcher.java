@@ -75,7 +75,7 @@ public final class OperationDispatcher {
         String use = "'" + it.name() + "'";
         if (Release.OLDEST_NEIGHBOUR.isBefore(it.needs())) {
             peers.require(it.needs(), use);
-        } else if (!it.reads() && it.right() != Right.LOGIN) {
+        } else if (!it.reads() && it.right() != Right.LOGIN && !operation.audit().isOfReading()) {
             peers.requireNoneTooOld(use);
         }
     }
