@@ -79,7 +79,14 @@ class OldestVersionIT {
                                 config("earlier", earlier))) {
             assertHas(
                     "restored",
-                    culver("earlier", "account unpack src/test/past/c3b18df4/ada.culver"));
+                    CulverProcess.runIn(
+                            EarlierVersion.THIRD.checkout(),
+                            "account",
+                            "unpack",
+                            Path.of("src/test/past/c3b18df4/ada.culver")
+                                    .toAbsolutePath()
+                                    .toString(),
+                            "--data=" + folder.resolve("earlier")));
             assertHas(
                     "moved",
                     culver(
