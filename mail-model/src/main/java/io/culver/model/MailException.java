@@ -32,6 +32,12 @@ public sealed class MailException extends RuntimeException permits LimitExceptio
         this.retryAfter = retryAfter;
     }
 
+    /** For a wait that was interrupted. The thread stays interrupted. */
+    public static MailException interrupted() {
+        Thread.currentThread().interrupt();
+        return new MailException(MailError.UNAVAILABLE, "Interrupted");
+    }
+
     /** A write has failed for lack of room. */
     public static MailException diskFull() {
         return new MailException(MailError.UNAVAILABLE, DISK_FULL);

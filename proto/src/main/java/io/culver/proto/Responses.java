@@ -35,8 +35,7 @@ public final class Responses {
         } catch (TimeoutException e) {
             throw new MailException(MailError.UNAVAILABLE, "the service stopped responding");
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new MailException(MailError.UNAVAILABLE, "interrupted");
+            throw MailException.interrupted();
         } finally {
             if (!isAtEnd) {
                 call.cancel("the receiver failed", null);

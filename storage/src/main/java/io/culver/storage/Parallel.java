@@ -1,7 +1,6 @@
 package io.culver.storage;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -112,8 +111,7 @@ public final class Parallel {
         try {
             return step.get();
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new MailException(MailError.UNAVAILABLE, "Interrupted");
+            throw MailException.interrupted();
         } catch (ExecutionException failure) {
             throw failure.getCause() instanceof RuntimeException cause
                     ? cause

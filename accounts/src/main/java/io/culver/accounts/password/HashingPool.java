@@ -118,8 +118,7 @@ final class HashingPool implements AutoCloseable {
         try {
             return task.get();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new MailException(MailError.UNAVAILABLE, "Interrupted while hashing");
+            throw MailException.interrupted();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof MailException refusal) {
                 throw refusal;

@@ -210,8 +210,7 @@ public final class SieveFilter implements AutoCloseable {
         try {
             return threads.submit(scripts).get();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new MailException(MailError.UNAVAILABLE, "Interrupted while a script runs");
+            throw MailException.interrupted();
         } catch (ExecutionException e) {
             return ifFailed.apply(Objects.requireNonNullElse(e.getCause(), e));
         }

@@ -1,7 +1,6 @@
 package io.culver.mailbox.contents;
 
 import io.culver.mailbox.work.Step;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -44,8 +43,7 @@ final class Reads {
             }
             throw new IllegalStateException("reading ahead failed", e.getCause());
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new MailException(MailError.UNAVAILABLE, "Interrupted while reading");
+            throw MailException.interrupted();
         }
     }
 }

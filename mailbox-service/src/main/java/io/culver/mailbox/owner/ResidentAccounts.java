@@ -253,8 +253,7 @@ final class ResidentAccounts {
                 deferred = mayLoadInBackground.awaitNanos(deferred);
             }
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new MailException(MailError.UNAVAILABLE, "Interrupted");
+            throw MailException.interrupted();
         }
     }
 
@@ -291,8 +290,7 @@ final class ResidentAccounts {
                 nanos = changed.awaitNanos(nanos);
             }
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new MailException(MailError.UNAVAILABLE, "Interrupted");
+            throw MailException.interrupted();
         }
     }
 

@@ -7,7 +7,6 @@ import io.culver.mailbox.limits.OrderingLimits;
 import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,8 +91,7 @@ final class OrderingTurns {
             try {
                 return turns.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS);
             } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-                throw new MailException(MailError.UNAVAILABLE, "Interrupted while waiting");
+                throw MailException.interrupted();
             }
         }
 

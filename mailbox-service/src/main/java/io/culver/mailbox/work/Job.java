@@ -2,7 +2,6 @@ package io.culver.mailbox.work;
 
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.WorkLimits;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -76,8 +75,7 @@ public final class Job {
             takeSlot(step);
             hasSlot = true;
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new MailException(MailError.UNAVAILABLE, "Interrupted");
+            throw MailException.interrupted();
         } finally {
             if (!hasSlot) {
                 endReading(0);

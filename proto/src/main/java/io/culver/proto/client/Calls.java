@@ -3,7 +3,6 @@ package io.culver.proto.client;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.Message;
 import io.culver.model.Attempt;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.OpId;
 import io.culver.proto.AttemptCodec;
@@ -96,8 +95,7 @@ public final class Calls {
             } catch (StatusException failure) {
                 retries.afterRead(GrpcErrors.unchecked(failure));
             } catch (InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-                throw new MailException(MailError.UNAVAILABLE, "interrupted");
+                throw MailException.interrupted();
             }
         }
     }

@@ -102,8 +102,7 @@ public final class AccountIds {
                     MailError.UNAVAILABLE,
                     "the ids of all accounts are being indexed, once: try again");
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new MailException(MailError.UNAVAILABLE, "Interrupted");
+            throw MailException.interrupted();
         }
     }
 

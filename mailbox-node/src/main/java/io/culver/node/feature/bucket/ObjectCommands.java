@@ -210,8 +210,7 @@ public final class ObjectCommands {
                 case null, default -> new IllegalStateException("a command failed", e.getCause());
             };
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new MailException(MailError.UNAVAILABLE, "Interrupted");
+            throw MailException.interrupted();
         } finally {
             task.cancel(true);
         }

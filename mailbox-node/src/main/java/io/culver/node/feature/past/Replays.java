@@ -5,7 +5,6 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.frame.api.Call;
 import java.time.Duration;
@@ -48,8 +47,7 @@ final class Replays {
                 throw MailboxLimit.REPLAYS.refusal();
             }
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new MailException(MailError.UNAVAILABLE, "Interrupted");
+            throw MailException.interrupted();
         }
         try {
             return work.get();

@@ -123,8 +123,7 @@ final class EventStream {
         try {
             return Optional.ofNullable(news.poll(WAIT.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new MailException(MailError.UNAVAILABLE, "The stream was interrupted");
+            throw MailException.interrupted();
         }
     }
 
