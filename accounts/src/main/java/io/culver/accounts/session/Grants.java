@@ -78,16 +78,6 @@ public final class Grants {
      */
     public Octets issue(
             Identity identity,
-            Set<Grant.Right> rights,
-            Instant began,
-            String session,
-            String frontEnd) {
-        return issue(identity, LoginBasis.of(identity), rights, began, session, frontEnd);
-    }
-
-    /** The same for a login whose credentials are known. */
-    public Octets issue(
-            Identity identity,
             LoginBasis basis,
             Set<Grant.Right> rights,
             Instant began,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.access.Grant.Right;
+import io.culver.accounts.access.LoginBasis;
 import io.culver.accounts.store.GrantKey;
 import io.culver.accounts.store.GrantRecords;
 import io.culver.accounts.store.SessionEnd;
@@ -55,6 +56,7 @@ class GrantsTest {
         Octets first =
                 grants.issue(
                         identity,
+                        LoginBasis.of(identity),
                         EnumSet.allOf(Right.class),
                         clock.instant(),
                         "session",
@@ -207,6 +209,7 @@ class GrantsTest {
         Octets token =
                 grants.issue(
                         acting.actingFor(USER),
+                        LoginBasis.of(acting.actingFor(USER)),
                         EnumSet.allOf(Right.class),
                         clock.instant(),
                         "session",
@@ -219,7 +222,13 @@ class GrantsTest {
     }
 
     private Octets issue(Grants node) {
-        return node.issue(USER, EnumSet.allOf(Right.class), clock.instant(), "session", FRONT_END);
+        return node.issue(
+                USER,
+                LoginBasis.of(USER),
+                EnumSet.allOf(Right.class),
+                clock.instant(),
+                "session",
+                FRONT_END);
     }
 
     private Optional<Octets> renew(Octets token) {

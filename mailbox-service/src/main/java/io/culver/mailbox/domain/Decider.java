@@ -24,18 +24,6 @@ import java.util.function.Supplier;
 public final class Decider {
     private Decider() {}
 
-    /** Decides a request in a cluster without earlier versions. */
-    public static Decision decide(
-            AccountState state,
-            RecentChanges history,
-            Attempt attempt,
-            Instant time,
-            Actor actor,
-            Request request,
-            Supplier<QuotaLimits> standard) {
-        return decide(state, history, attempt, time, actor, request, standard, () -> true);
-    }
-
     /**
      * Decides a request. Refuses with {@code INVALID} if the operation id was used for a different
      * request, which is not checked for {@link Request.ReserveEmailIds}; and with {@code

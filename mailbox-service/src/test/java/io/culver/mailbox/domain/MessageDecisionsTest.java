@@ -345,7 +345,8 @@ class MessageDecisionsTest {
                         Instant.EPOCH,
                         new Actor.Owner(),
                         append,
-                        () -> QuotaLimits.NONE);
+                        () -> QuotaLimits.NONE,
+                        () -> true);
 
         assertEquals(MailError.LIMIT, ((Decision.Refuse) decision).refusal().error());
     }

@@ -80,7 +80,8 @@ public final class Story {
     }
 
     Decision decide(Attempt attempt, Request request) {
-        return Decider.decide(state, history, attempt, time, actor, request, () -> standardQuota);
+        return Decider.decide(
+                state, history, attempt, time, actor, request, () -> standardQuota, () -> true);
     }
 
     public Answer grant(Request request) {

@@ -76,7 +76,8 @@ class UnchangedSinceCheckTest {
                         Instant.EPOCH,
                         new Actor.Owner(),
                         request(story, uids(1, 1), new ModSeq(seen.value() - 1), add("$Work")),
-                        () -> QuotaLimits.NONE);
+                        () -> QuotaLimits.NONE,
+                        () -> true);
 
         var nothing = assertInstanceOf(Decision.Nothing.class, decision);
         assertEquals(uids(1, 1), ((Answer.Stored) nothing.answer()).result().refused());

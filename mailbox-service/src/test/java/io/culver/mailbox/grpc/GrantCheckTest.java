@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.culver.accounts.access.Grant.Right;
+import io.culver.accounts.access.LoginBasis;
 import io.culver.accounts.session.Grants;
 import io.culver.model.AccountUse;
 import io.culver.model.LoginName;
@@ -150,7 +151,13 @@ class GrantCheckTest {
         var identity =
                 new Identity(IdCodec.accountId(account), new LoginName("ada"), Identity.PASSWORD);
         return new Grants(running.store.accounts().grants(), clock, new SecureRandom())
-                .issue(identity, rights, clock.instant(), "session", holder);
+                .issue(
+                        identity,
+                        LoginBasis.of(identity),
+                        rights,
+                        clock.instant(),
+                        "session",
+                        holder);
     }
 
     /** Sends one request and reads all responses. */

@@ -19,6 +19,7 @@ import io.culver.proto.search.v1.PurgeResponse;
 import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.search.v1.QueryResponse;
 import io.culver.proto.search.v1.SearchGrpc;
+import io.culver.proto.server.Unary;
 import io.culver.search.index.Cancellation;
 import io.culver.search.index.Ranking;
 import io.culver.search.ingest.DeletedAccounts;
@@ -91,8 +92,7 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
             answer.addEmailIds(octets(ranking.emails()));
             answer.addScores(QueryResponse.Scores.newBuilder().addAllScores(ranking.scores()));
         }
-        response.onNext(answer.build());
-        response.onCompleted();
+        Unary.answer(response, answer.build());
     }
 
     /**
@@ -165,15 +165,14 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
     @Override
     public void advance(AdvanceRequest request, StreamObserver<AdvanceResponse> response) {
         follower.advanced(IdCodec.accountId(request.getAccountId()), request.getIsStandingIn());
-        response.onNext(AdvanceResponse.getDefaultInstance());
-        response.onCompleted();
+        Unary.answer(response, AdvanceResponse.getDefaultInstance());
     }
 
     @Override
     public void identify(IdentifyRequest request, StreamObserver<IdentifyResponse> response) {
-        response.onNext(
+        Unary.answer(
+                response,
                 IdentifyResponse.newBuilder().setName(name).setVersion(VersionCodec.OWN).build());
-        response.onCompleted();
     }
 
     @Override
@@ -184,7 +183,6 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
         } else {
             purges.request(account);
         }
-        response.onNext(PurgeResponse.getDefaultInstance());
-        response.onCompleted();
+        Unary.answer(response, PurgeResponse.getDefaultInstance());
     }
 }

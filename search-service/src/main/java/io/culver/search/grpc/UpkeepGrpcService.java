@@ -9,6 +9,7 @@ import io.culver.proto.search.v1.RebuildResponse;
 import io.culver.proto.search.v1.UpkeepGrpc;
 import io.culver.proto.search.v1.VerifyRequest;
 import io.culver.proto.search.v1.VerifyResponse;
+import io.culver.proto.server.Unary;
 import io.culver.search.index.Cancellation;
 import io.culver.search.index.IndexFields;
 import io.culver.search.upkeep.InspectIndex;
@@ -39,8 +40,7 @@ public final class UpkeepGrpcService extends UpkeepGrpc.UpkeepImplBase {
         var answer = InspectResponse.newBuilder();
         state.index().ifPresent(index -> answer.setIndex(encode(index)));
         state.copy().ifPresent(copy -> answer.setCopy(encode(copy)));
-        response.onNext(answer.build());
-        response.onCompleted();
+        Unary.answer(response, answer.build());
     }
 
     private static InspectResponse.Index encode(InspectIndex.Index index) {

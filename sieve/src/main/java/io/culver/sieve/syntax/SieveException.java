@@ -14,16 +14,15 @@ public final class SieveException extends RuntimeException {
 
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}++");
 
-    private final transient Position position;
     private final boolean isIncluded;
 
     public SieveException(Position position, String text) {
-        this(position, position + ": " + cut(text), false);
+        this(position + ": " + cut(text), false);
     }
 
-    private SieveException(Position position, String message, boolean isIncluded) {
+    private SieveException(String message, boolean isIncluded) {
         super(message, null, false, false);
-        this.position = position;
+
         this.isIncluded = isIncluded;
     }
 
@@ -31,7 +30,7 @@ public final class SieveException extends RuntimeException {
     public SieveException in(String script) {
         return isIncluded
                 ? this
-                : new SieveException(position, "in \"" + cut(script) + "\", " + getMessage(), true);
+                : new SieveException("in \"" + cut(script) + "\", " + getMessage(), true);
     }
 
     private static String cut(String text) {

@@ -10,6 +10,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.culver.accounts.access.Grant.Right;
+import io.culver.accounts.access.LoginBasis;
 import io.culver.accounts.session.Grants;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
@@ -268,7 +269,13 @@ class StolenFrontEndIT {
                             store.accounts().grants(),
                             Clock.fixed(past, ZoneOffset.UTC),
                             new SecureRandom())
-                    .issue(identity, EnumSet.allOf(Right.class), past, "", holder);
+                    .issue(
+                            identity,
+                            LoginBasis.of(identity),
+                            EnumSet.allOf(Right.class),
+                            past,
+                            "",
+                            holder);
         }
     }
 
