@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -55,10 +55,21 @@ class TooOldNodeIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"FIRST, false", "SECOND, true", "THIRD, false", "FOURTH, false"})
-    void eachRoleNamesTheNodeAndTheStep(EarlierVersion version, boolean withTls) throws Exception {
-        usesTls = withTls;
+    @EnumSource(names = {"FIRST", "THIRD", "FOURTH"})
+    void eachRoleNamesTheNodeAndTheStep(EarlierVersion version) throws Exception {
+        usesTls = false;
         assertNamedBy(version, ProcessRole.values());
+    }
+
+    /** Such a node refuses the certificate of an HTTP front end, whose role it does not know. */
+    @Test
+    void withTlsFourRolesRecognizeTheSecondRelease() throws Exception {
+        assertNamedBy(
+                EarlierVersion.SECOND,
+                ProcessRole.MAILBOX,
+                ProcessRole.SEARCH,
+                ProcessRole.LMTP,
+                ProcessRole.FRONTEND_IMAP);
     }
 
     /** The other two may call no method that tells 0.4 from 0.5. */
