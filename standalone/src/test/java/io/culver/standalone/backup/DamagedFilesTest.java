@@ -129,6 +129,17 @@ class DamagedFilesTest {
         return given.substring(0, given.indexOf(' '));
     }
 
+    /** RocksDB blames its manifest if the properties of a table are out of order. */
+    @Test
+    void aTableWithDamagedPropertiesIsNamed() throws IOException {
+        Path data = FileDamage.copy(killed, folder.resolve("data"));
+        Path table = FileDamage.last(data, ".*\\.sst");
+        String content = Files.readString(table, StandardCharsets.ISO_8859_1);
+        FileDamage.flip(table, content.lastIndexOf("comparator") + 2, 6);
+
+        assertEquals(Outcome.START_REFUSED, outcome(data, table));
+    }
+
     @Test
     void damageInEachKindOfFileIsHarmlessOrNamed() throws IOException {
         damage(kinds().size(), 1);

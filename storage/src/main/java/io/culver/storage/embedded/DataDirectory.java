@@ -153,8 +153,8 @@ final class DataDirectory {
         return Files.readString(file, StandardCharsets.ISO_8859_1);
     }
 
-    static boolean hasTables(Path files) throws IOException {
-        return !numbered(files, "[0-9]+\\.sst").isEmpty();
+    static List<Path> tables(Path files) throws IOException {
+        return numbered(files, "[0-9]+\\.sst");
     }
 
     /** The files whose names match, in the order of their numbers. */

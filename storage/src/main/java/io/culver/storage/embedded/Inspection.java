@@ -42,7 +42,7 @@ record Inspection(List<RecordFile> torn, Optional<Loss> loss, long kept) {
     static Inspection of(Path files, long synced) throws IOException {
         List<WriteAheadLog> logs = WriteAheadLog.readAll(files);
         if (Files.notExists(files.resolve("CURRENT"))) {
-            if (synced > 0 || !logs.isEmpty() || DataDirectory.hasTables(files)) {
+            if (synced > 0 || !logs.isEmpty() || !DataDirectory.tables(files).isEmpty()) {
                 throw beyondRepair(files.resolve("CURRENT") + " is missing");
             }
             return new Inspection(List.of(), Optional.empty(), 0);

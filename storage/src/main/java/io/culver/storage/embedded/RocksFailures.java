@@ -5,7 +5,10 @@ import io.culver.model.MailException;
 import io.culver.storage.UnusableStoreException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
 import org.rocksdb.Status;
 
 /** What RocksDB's failures mean for callers and operators. */
@@ -35,9 +38,31 @@ final class RocksFailures {
                             .formatted(DataDirectory.database(directory), reason));
         }
         return isDamage(e.getStatus())
-                ? Inspection.beyondRepair(reason)
+                ? Inspection.beyondRepair(reason + unreadableTables(directory))
                 : new UnusableStoreException(
                         "data directory " + directory + " cannot be opened: " + reason, e);
+    }
+
+    /** RocksDB blames its manifest for some kinds of damage in a table. */
+    private static String unreadableTables(Path directory) {
+        try {
+            return DataDirectory.tables(DataDirectory.database(directory)).stream()
+                    .filter(it -> !opens(it))
+                    .map(it -> "; " + it + " cannot be read")
+                    .collect(Collectors.joining());
+        } catch (IOException _) {
+            return ""; // RocksDB's reason must do
+        }
+    }
+
+    private static boolean opens(Path table) {
+        try (var options = new Options();
+                var reader = new SstFileReader(options)) {
+            reader.open(table.toString());
+            return true;
+        } catch (RocksDBException _) {
+            return false;
+        }
     }
 
     static boolean isDamage(Status status) {
