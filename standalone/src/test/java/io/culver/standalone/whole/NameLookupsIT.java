@@ -3,9 +3,16 @@ package io.culver.standalone.whole;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.proto.mailbox.v1.FollowWeightRequest;
+import io.culver.proto.mailbox.v1.LeaveRequest;
+import io.culver.proto.mailbox.v1.LeaveResponse;
+import io.culver.proto.mailbox.v1.NodeWeight;
+import io.culver.proto.mailbox.v1.WeightsGrpc;
+import io.culver.proto.server.Unary;
 import io.culver.testkit.proof.Proof;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -129,9 +136,25 @@ class NameLookupsIT {
                 "--config=" + config);
     }
 
-    /** A gRPC server without services, to which a front end can connect. */
+    /** A gRPC server that a front end takes for a mailbox node of this version. */
     private static Server node(String address, int port) throws IOException {
-        return NettyServerBuilder.forAddress(new InetSocketAddress(address, port)).build().start();
+        var weights =
+                new WeightsGrpc.WeightsImplBase() {
+                    @Override
+                    public void follow(
+                            FollowWeightRequest request, StreamObserver<NodeWeight> out) {
+                        out.onNext(NodeWeight.newBuilder().setPercent(100).build());
+                    }
+
+                    @Override
+                    public void leave(LeaveRequest request, StreamObserver<LeaveResponse> out) {
+                        Unary.answer(out, LeaveResponse.getDefaultInstance());
+                    }
+                };
+        return NettyServerBuilder.forAddress(new InetSocketAddress(address, port))
+                .addService(weights)
+                .build()
+                .start();
     }
 
     private static void awaitNodes(int management, int count)
