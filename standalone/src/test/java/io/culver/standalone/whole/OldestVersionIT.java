@@ -58,6 +58,12 @@ class OldestVersionIT {
         return output.toString();
     }
 
+    /** A server of 0.3 needs its own command line. */
+    private String earlierCulver(String command) throws IOException, InterruptedException {
+        String[] words = (command + " --data=" + folder.resolve("earlier")).split(" ", -1);
+        return CulverProcess.runIn(EarlierVersion.THIRD.checkout(), words);
+    }
+
     private static void assertHas(String expected, String output) {
         assertTrue(output.contains(expected), output);
     }
@@ -77,23 +83,13 @@ class OldestVersionIT {
                                 "--port=0",
                                 "--insecure-plaintext-login",
                                 config("earlier", earlier))) {
-            assertHas(
-                    "restored",
-                    CulverProcess.runIn(
-                            EarlierVersion.THIRD.checkout(),
-                            "account",
-                            "unpack",
-                            Path.of("src/test/past/c3b18df4/ada.culver")
-                                    .toAbsolutePath()
-                                    .toString(),
-                            "--data=" + folder.resolve("earlier")));
+            Path pack = Path.of("src/test/past/c3b18df4/ada.culver").toAbsolutePath();
+            assertHas("restored", earlierCulver("account unpack " + pack));
             assertHas(
                     "moved",
-                    culver(
-                            "earlier",
-                            "account move ada@example.org --to=" + folder.resolve("later")));
+                    earlierCulver("account move ada@example.org --to=" + folder.resolve("later")));
             assertHas("sound", culver("later", "account verify ada@example.org --content"));
-            assertHas("deleted", culver("earlier", "account delete ada@example.org --now"));
+            assertHas("deleted", earlierCulver("account delete ada@example.org --now"));
             assertHas("anew", culver("later", "account resync ada@example.org"));
             Path mail =
                     Files.writeString(
