@@ -25,14 +25,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** One run for one account: reads the other server, and passes on what the service asks for. */
-final class AccountFollower implements MigrationListener {
+final class AccountFollower {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
     private final FollowSource source;
     private final Migrations.Account account;
     private final ScriptLanguage language;
-    private final MigrationListener listener;
-    private long leftOut;
+    private final CountingListener listener;
+    private int problems;
     private Optional<String> failure = Optional.empty();
 
     AccountFollower(
@@ -43,12 +43,12 @@ final class AccountFollower implements MigrationListener {
         this.source = source;
         this.account = account;
         this.language = language;
-        this.listener = listener;
+        this.listener = new CountingListener(listener);
     }
 
     /** How many messages, folders and other things could not be taken over, or differ. */
     long leftOut() {
-        return leftOut;
+        return listener.count() + problems;
     }
 
     /** Why the run ended early; what came before is stored. */
@@ -63,13 +63,15 @@ final class AccountFollower implements MigrationListener {
      * @throws IOException if the account cannot be read there; then nothing is changed here
      */
     FollowCall.Result run(Channel service, boolean opens) throws IOException {
-        try (var remote = new RemoteMail(source.imapServer(), account.there(), FIRST_PAUSE, this);
+        try (var remote =
+                        new RemoteMail(
+                                source.imapServer(), account.there(), FIRST_PAUSE, listener);
                 var call = new FollowCall(service)) {
             SourceLayout layout =
                     remote.requestWithRetries(it -> {
-                        leftOut = 0; // of an attempt that was cut short
+                        listener.reset(); // of an attempt that was cut short
                         return SourceLayout.read(
-                                it, account.there().user(), source.without(), this);
+                                it, account.there().user(), source.without(), listener);
                     });
             FollowCall.Begun begun = call.begin(account.here(), layout.account(), scripts(), opens);
             Optional<Uidls> uidls = Optional.empty();
@@ -83,9 +85,9 @@ final class AccountFollower implements MigrationListener {
             }
             // A folder that cannot be read now must not count as deleted.
             boolean isInterrupted = layout.isIncomplete() || failure.isPresent();
-            FollowCall.Result result = call.end(leftOut > 0, isInterrupted, uidls);
+            FollowCall.Result result = call.end(listener.count() > 0, isInterrupted, uidls);
             for (String problem : result.problems()) {
-                leftOut++;
+                problems++;
                 listener.note(opens ? "differs" : "left out", problem);
             }
             return result;
@@ -97,7 +99,7 @@ final class AccountFollower implements MigrationListener {
         String name = layout.names().get(position);
         FollowedAccount.Folder folder = layout.account().folders().get(position);
         long validity = folder.validity().value();
-        long before = leftOut;
+        long before = listener.count();
         FolderListing listing;
         Set<String> flags = new TreeSet<>();
         try {
@@ -107,19 +109,20 @@ final class AccountFollower implements MigrationListener {
                             : remote.requestWithRetries(
                                     it -> FolderListing.read(it, name, folder, flags::add));
         } catch (ServerRefusedException e) {
-            leftOut(name, reason(e));
+            listener.leftOut(name, reason(e));
             return;
         }
-        flags.forEach(it -> leftOut(name + ", the flag " + it, "it cannot be stored"));
-        listing.empty().forEach(it -> note(name + ", UID " + it.value(), MessageFetch.EMPTY));
+        flags.forEach(it -> listener.leftOut(name + ", the flag " + it, "it cannot be stored"));
+        listing.empty()
+                .forEach(it -> listener.note(name + ", UID " + it.value(), MessageFetch.EMPTY));
         List<RemoteMessage> messages = listing.messages();
         UidSet uids = call.list(position, messages.stream().map(AccountFollower::listed).toList());
         List<RemoteMessage> wanted =
                 messages.stream().filter(it -> uids.contains(it.uid())).toList();
-        found(wanted.stream().mapToLong(RemoteMessage::size).sum());
+        listener.found(wanted.stream().mapToLong(RemoteMessage::size).sum());
         try {
             for (List<RemoteMessage> some : FolderMigration.batches(wanted)) {
-                new MessageFetch(remote, name, validity, some, this)
+                new MessageFetch(remote, name, validity, some, listener)
                         .fetchAll((_, it) -> call.send(it.uid(), it.content().orElseThrow()));
             }
             if (!wanted.isEmpty()
@@ -127,14 +130,14 @@ final class AccountFollower implements MigrationListener {
                 throw new MessageFetch.ChangedException();
             }
         } catch (ServerRefusedException e) {
-            leftOut(name, reason(e));
+            listener.leftOut(name, reason(e));
             call.endFolder(true, true);
             return;
         } catch (IOException e) {
             call.endFolder(false, true);
             throw e;
         }
-        call.endFolder(false, leftOut > before || listing.lacksModSeqs());
+        call.endFolder(false, listener.count() > before || listing.lacksModSeqs());
     }
 
     private static FollowedAccount.Listed listed(RemoteMessage it) {
@@ -161,14 +164,14 @@ final class AccountFollower implements MigrationListener {
             return server.isEmpty() || inbox.isEmpty()
                     ? Optional.empty()
                     : Optional.of(
-                            new RemoteUidls(remote, this)
+                            new RemoteUidls(remote, listener)
                                     .read(
                                             server.get(),
                                             account.there(),
                                             inbox.get().validity(),
                                             stored));
         } catch (IOException e) {
-            leftOut("the UIDLs of " + source.pop3(), String.valueOf(e.getMessage()));
+            listener.leftOut("the UIDLs of " + source.pop3(), String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }
@@ -190,10 +193,11 @@ final class AccountFollower implements MigrationListener {
                                     ? RemoteScripts.fromServer(server.get(), account.there())
                                     : RemoteScripts.fromHome(home)));
         } catch (AccessDeniedException e) {
-            leftOut("the scripts of " + source.scripts(), "no permission: " + e.getMessage());
+            listener.leftOut(
+                    "the scripts of " + source.scripts(), "no permission: " + e.getMessage());
             return Optional.empty();
         } catch (IOException e) {
-            leftOut("the scripts of " + source.scripts(), String.valueOf(e.getMessage()));
+            listener.leftOut("the scripts of " + source.scripts(), String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }
@@ -213,7 +217,7 @@ final class AccountFollower implements MigrationListener {
                 Optional<String> error = language.error(it.text());
                 if (error.isEmpty()) {
                     for (String global : language.optionalGlobalScripts(it.text())) {
-                        note(where, "it runs without the global script " + global);
+                        listener.note(where, "it runs without the global script " + global);
                     }
                 }
                 if (it.isActive() && error.isEmpty()) {
@@ -221,40 +225,19 @@ final class AccountFollower implements MigrationListener {
                             .activate(name)
                             .forEach((key, value) -> all.put(key, value.orElseThrow()));
                     language.failureAtDelivery(it.text(), texts)
-                            .ifPresent(reason -> leftOut(where, reason));
+                            .ifPresent(reason -> listener.leftOut(where, reason));
                 } else if (it.isActive()) {
-                    leftOut(
+                    listener.leftOut(
                             where,
                             "it is active there, but cannot be here: " + error.orElseThrow());
                 } else {
-                    error.ifPresent(text -> note(where, text));
+                    error.ifPresent(text -> listener.note(where, text));
                 }
             } catch (MailException | IllegalArgumentException e) {
-                leftOut(where, String.valueOf(e.getMessage()));
+                listener.leftOut(where, String.valueOf(e.getMessage()));
             }
         }
         return all.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, it -> Optional.of(it.getValue())));
-    }
-
-    @Override
-    public void leftOut(String where, String reason) {
-        leftOut++;
-        listener.leftOut(where, reason);
-    }
-
-    @Override
-    public void note(String where, String what) {
-        listener.note(where, what);
-    }
-
-    @Override
-    public void found(long octets) {
-        listener.found(octets);
-    }
-
-    @Override
-    public void fetched(long octets) {
-        listener.fetched(octets);
     }
 }

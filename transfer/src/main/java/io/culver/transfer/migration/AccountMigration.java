@@ -34,12 +34,11 @@ public final class AccountMigration {
     private final SourceChanges changes;
     private final Path records;
     private final Options options;
-    private final MigrationListener listener;
+    private final CountingListener listener;
 
     private long known;
     private long flagged;
     private long deleted;
-    private long leftOut;
 
     /**
      * @param records the directory for this account's {@link MigratedMessages}
@@ -52,7 +51,7 @@ public final class AccountMigration {
             MigrationListener listener) {
         this.records = records;
         this.options = options;
-        this.listener = new Counting(listener);
+        this.listener = new CountingListener(listener);
         var random = new SecureRandom();
         this.mail =
                 new MailImport(
@@ -95,7 +94,7 @@ public final class AccountMigration {
                 known + report.alreadyThere(),
                 flagged,
                 deleted,
-                leftOut);
+                listener.count());
     }
 
     /**
@@ -157,35 +156,5 @@ public final class AccountMigration {
         String name = String.join("\0", user, options.root().value(), folder.name());
         byte[] octets = name.getBytes(StandardCharsets.UTF_8);
         return ContentDigest.of(Octets.wrap(octets)) + ".brought";
-    }
-
-    /** Counts what is left out. */
-    private final class Counting implements MigrationListener {
-        private final MigrationListener listener;
-
-        Counting(MigrationListener listener) {
-            this.listener = listener;
-        }
-
-        @Override
-        public void leftOut(String where, String reason) {
-            leftOut++;
-            listener.leftOut(where, reason);
-        }
-
-        @Override
-        public void note(String where, String what) {
-            listener.note(where, what);
-        }
-
-        @Override
-        public void found(long octets) {
-            listener.found(octets);
-        }
-
-        @Override
-        public void fetched(long octets) {
-            listener.fetched(octets);
-        }
     }
 }
