@@ -35,10 +35,6 @@ final class Phrase {
         joined.append(word);
     }
 
-    boolean isEmpty() {
-        return joined.isEmpty();
-    }
-
     /** The words, separated by single spaces where white space or comments were. */
     String text() {
         return spaced.toString();

@@ -29,8 +29,8 @@ import io.culver.model.OpId;
 import io.culver.node.NodeCatalogue;
 import io.culver.node.Operations;
 import io.culver.node.feature.bucket.FakeBucket;
+import io.culver.node.feature.bucket.UsualTimes;
 import io.culver.node.feature.bucket.access.ObjectsConfig;
-import io.culver.node.feature.bucket.domain.ObjectTimes;
 import io.culver.node.feature.standby.Hook;
 import io.culver.node.feature.standby.SitePasses;
 import io.culver.node.frame.api.RecordJson;
@@ -161,7 +161,7 @@ final class World implements AutoCloseable {
         return new ObjectsConfig(
                 List.of(new FakeBucket("fake", objects)),
                 SealingKeys.none(),
-                ObjectTimes.STANDARD,
+                UsualTimes.OF_OBJECTS,
                 true,
                 true,
                 DataSize.ofMebibytes(64));

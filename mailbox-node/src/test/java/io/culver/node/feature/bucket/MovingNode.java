@@ -18,7 +18,6 @@ import io.culver.node.feature.bucket.access.KeyDeleter;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
 import io.culver.node.feature.bucket.access.ObjectsConfig;
 import io.culver.node.feature.bucket.domain.ObjectName;
-import io.culver.node.feature.bucket.domain.ObjectTimes;
 import io.culver.node.feature.bucket.move.Collector;
 import io.culver.node.feature.bucket.move.LocationCounts;
 import io.culver.node.feature.bucket.move.Mover;
@@ -57,7 +56,7 @@ abstract class MovingNode {
                 new ObjectsConfig(
                         Stream.of(buckets).<Bucket>map(it -> new FakeBucket("fake", it)).toList(),
                         keys,
-                        ObjectTimes.STANDARD,
+                        UsualTimes.OF_OBJECTS,
                         true,
                         true,
                         DataSize.ofMebibytes(64),

@@ -174,7 +174,7 @@ final class ObjectSimulation {
 
     private void sometimesRestore() {
         Instant oldest =
-                world.clock.instant().minus(ObjectTimes.STANDARD.keep()).plus(Duration.ofDays(1));
+                world.clock.instant().minus(UsualTimes.OF_OBJECTS.keep()).plus(Duration.ofDays(1));
         if (backup.filter(it -> it.begun().isAfter(oldest)).isPresent() && random.nextInt(5) == 0) {
             actors.endAll();
             backup.orElseThrow().restore();
@@ -336,7 +336,7 @@ final class ObjectSimulation {
 
         Node(Actor actor) {
             this.actor = actor;
-            ObjectTimes usual = ObjectTimes.STANDARD;
+            ObjectTimes usual = UsualTimes.OF_OBJECTS;
             var times =
                     new ObjectTimes(
                             Duration.ofDays(1),

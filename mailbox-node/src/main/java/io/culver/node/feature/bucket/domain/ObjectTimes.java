@@ -28,16 +28,6 @@ public record ObjectTimes(
     /** Longer than mail is kept, and short enough to calculate with. */
     private static final Duration LONGEST = Duration.ofDays(36_500);
 
-    public static final ObjectTimes STANDARD =
-            new ObjectTimes(
-                    Duration.ofDays(7),
-                    Duration.ofDays(1),
-                    Duration.ofHours(1),
-                    Duration.ofHours(1),
-                    Duration.ofDays(35),
-                    Duration.ofDays(14),
-                    Duration.ofHours(6));
-
     public ObjectTimes {
         if (Stream.of(after, settle, deleteAfter, abandon, keep, audit, round)
                 .anyMatch(it -> it.isNegative() || it.compareTo(LONGEST) > 0)) {
