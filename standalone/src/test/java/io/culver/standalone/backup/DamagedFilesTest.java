@@ -135,7 +135,7 @@ class DamagedFilesTest {
         Path data = FileDamage.copy(killed, folder.resolve("data"));
         Path table = FileDamage.last(data, ".*\\.sst");
         String content = Files.readString(table, StandardCharsets.ISO_8859_1);
-        FileDamage.flip(table, content.lastIndexOf("comparator") + 2, 6);
+        FileDamage.flip(table, content.lastIndexOf("merge.operands"), 6);
 
         assertEquals(Outcome.START_REFUSED, outcome(data, table));
     }
