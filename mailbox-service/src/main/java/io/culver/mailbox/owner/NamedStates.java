@@ -8,6 +8,7 @@ import io.culver.model.EntryHash;
 import io.culver.model.EntryId;
 import io.culver.model.Lives;
 import io.culver.model.ModSeq;
+
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,8 +137,12 @@ public final class NamedStates {
         return found.seq().equals(seq) ? use(found) : Optional.empty();
     }
 
-    /** False only if the entries between these two include no such change. Reads nothing. */
+    /** False only if the entries between these two include no such change. Loads no account. */
     public boolean mayHave(ModSeq since, ModSeq upTo, Predicate<Change> wanted) {
+        // The head shows a commit a moment before its node has it in memory.
+        if (timeline.known().filter(it -> upTo.isAfter(it.seq())).isPresent()) {
+            var _ = atLeast(upTo);
+        }
         return timeline.known()
                 .filter(it -> !upTo.isAfter(it.seq()) && it.history().reachesBackTo(since))
                 .map(it ->

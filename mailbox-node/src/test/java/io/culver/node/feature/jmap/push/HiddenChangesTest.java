@@ -1,6 +1,7 @@
 package io.culver.node.feature.jmap.push;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.mailbox.domain.AccountState;
@@ -31,6 +32,12 @@ import io.culver.model.UidSet;
 import io.culver.model.email.EmailState;
 import io.culver.model.email.ObjectChanges;
 import io.culver.testkit.ManualClock;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,10 +48,6 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A guest's states and pushes show no change of a mailbox that they may not read. */
 class HiddenChangesTest {
@@ -93,6 +96,18 @@ class HiddenChangesTest {
         List.of("team", "listed", "own", "extra").forEach(it -> rig.create(owner(), it));
         share("team", "lr");
         share("listed", "l");
+    }
+
+    /** Otherwise a change of flags would be pushed as {@code EmailDelivery}. RFC 8621 §1.5 */
+    @Test
+    void aNodeThatIsBehindTheHeadAnnouncesNoDeliveryForAnotherChange() {
+        AccountUse own = AccountUse.own(OwnerRig.ACCOUNT);
+        AccountOwners behind = rig.node();
+        EmailViews views = views(behind);
+        ModSeq before = behind.owner(OwnerRig.ACCOUNT).current().seq();
+        rename("extra", "other");
+
+        assertFalse(views.mayHaveNew(own, before, views.state(own).seq()));
     }
 
     private void changeHidden(RandomGenerator random) {
