@@ -16,6 +16,7 @@ import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.dialogue.RuleStreams;
 import io.culver.proto.routing.Nodes;
 import io.micrometer.core.instrument.MeterRegistry;
+
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -61,7 +62,7 @@ public final class LmtpFrontend implements AutoCloseable {
         var store = new GrpcMailStore(services, calls, config.names());
         outbox = new Outbox(relay, meters);
         filter = new SieveFilter(config.filters(), store, outbox, clock);
-        deliveries = new Deliveries(filter, config.rejectsOverQuota(), meters);
+        deliveries = new Deliveries(store, filter, config.rejectsOverQuota(), meters);
         var dialogues = new DialogueRules(clock);
         ruleStreams = RuleStreams.open(services, dialogues);
         var sessions =

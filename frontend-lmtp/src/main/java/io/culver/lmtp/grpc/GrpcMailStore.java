@@ -39,6 +39,7 @@ import io.culver.proto.trust.OriginHeader;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,16 @@ public final class GrpcMailStore implements MailStore {
         this.names = names;
         this.nodes = nodes;
         this.calls = calls;
+    }
+
+    @Override
+    public String nodeOf(LoginName address) {
+        return nodes.ring().nodeOfKey(address.value()).orElse("");
+    }
+
+    @Override
+    public String nodeOf(AccountId account) {
+        return nodes.ring().nodeOf(account).orElse("");
     }
 
     @Override

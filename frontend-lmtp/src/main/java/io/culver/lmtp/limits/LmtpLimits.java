@@ -1,6 +1,7 @@
 package io.culver.lmtp.limits;
 
 import io.culver.model.HeapShare;
+
 import java.time.Duration;
 
 /** The bounds of LMTP sessions. */
@@ -55,7 +56,7 @@ public final class LmtpLimits {
     /** Characters of each such line: a reply line has 512 with its codes. RFC 5321 §4.5.3.1.5 */
     public static final int REASON_LINE = 480;
 
-    /** Deliveries at a time, of all sessions. */
+    /** Deliveries at a time to one mailbox node, of all sessions. */
     public static final int DELIVERIES = 32;
 
     /** Connections to the relay for which deliveries wait. */

@@ -2,6 +2,7 @@ package io.culver.lmtp.session;
 
 import static io.culver.lmtp.limits.LmtpLimits.REASON_LINE;
 import static io.culver.lmtp.limits.LmtpLimits.REASON_LINES;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.culver.lmtp.filter.FilterResult;
@@ -10,23 +11,24 @@ import io.culver.lmtp.filter.SieveFilter;
 import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.store.Arrival;
+import io.culver.lmtp.store.MailStore;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.sieve.MailLines;
 import io.culver.proto.log.LogFacts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Adds messages to accounts, a limited number at a time. Thread-safe. */
+/** Adds messages to accounts, a limited number at a time for each mailbox node. Thread-safe. */
 public final class Deliveries implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Deliveries.class);
     private static final Reply DELIVERED = Reply.ok("2.0.0", "Delivered");
@@ -35,12 +37,15 @@ public final class Deliveries implements AutoCloseable {
     private final boolean rejectsOverQuota;
     private final MeterRegistry meters;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(LogFacts.threads());
-    private final Semaphore slots = new Semaphore(LmtpLimits.DELIVERIES, true);
+    private final NodeSlots slots = new NodeSlots(LmtpLimits.DELIVERIES);
+    private final MailStore store;
 
     /**
      * @param rejectsOverQuota whether mail to a full account bounces; otherwise the MTA tries again
      */
-    public Deliveries(SieveFilter filter, boolean rejectsOverQuota, MeterRegistry meters) {
+    public Deliveries(
+            MailStore store, SieveFilter filter, boolean rejectsOverQuota, MeterRegistry meters) {
+        this.store = store;
         this.filter = filter;
         this.rejectsOverQuota = rejectsOverQuota;
         this.meters = meters;
@@ -57,14 +62,7 @@ public final class Deliveries implements AutoCloseable {
      * @param latest the latest {@link System#nanoTime} at which the delivery may begin
      */
     Reply deliver(Arrival mail, long latest) {
-        slots.acquireUninterruptibly();
-        var hasSlot = new AtomicBoolean(true);
-        Runnable leaveSlot =
-                () -> {
-                    if (hasSlot.getAndSet(false)) {
-                        slots.release();
-                    }
-                };
+        Runnable leaveSlot = slots.acquire(store.nodeOf(mail.recipient().account()));
         try {
             if (System.nanoTime() - latest > 0) {
                 countRefused(Reply.UNAVAILABLE);

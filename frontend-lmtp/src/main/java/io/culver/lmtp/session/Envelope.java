@@ -2,9 +2,12 @@ package io.culver.lmtp.session;
 
 import io.culver.lmtp.protocol.MailAddress;
 import io.culver.lmtp.store.Recipient;
+
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** The sender and the accepted recipients of a message. */
 final class Envelope {
@@ -21,8 +24,10 @@ final class Envelope {
     private final boolean isUtf8;
     private final List<Accepted> recipients = new ArrayList<>();
 
-    /** Whether the look-up of a recipient failed; later ones are then refused without a look-up. */
-    private boolean isStoreAway;
+    /**
+     * The nodes at which a look-up has failed. Later recipients of these are refused without one.
+     */
+    private final Set<String> failedNodes = new HashSet<>();
 
     /**
      * @param isBinary whether the message is binary, so that only BDAT can send it
@@ -50,11 +55,11 @@ final class Envelope {
         return recipients;
     }
 
-    boolean isStoreAway() {
-        return isStoreAway;
+    boolean hasFailedAt(String node) {
+        return failedNodes.contains(node);
     }
 
-    void storeIsAway() {
-        isStoreAway = true;
+    void failedAt(String node) {
+        failedNodes.add(node);
     }
 }

@@ -15,6 +15,11 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.proto.log.LogFacts;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +28,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One connection, from the greeting to its end. Runs on a thread of its own, which waits for the
@@ -288,14 +290,15 @@ public final class LmtpSession {
         if (name.isEmpty()) {
             return Optional.empty();
         }
-        if (!current.isStoreAway()) {
+        String node = context.store().nodeOf(name.get());
+        if (!current.hasFailedAt(node)) {
             try {
                 return context.store().find(name.get());
             } catch (MailException e) {
                 if (e.error() == MailError.LIMIT) { // a directory of users is away, not the store
                     throw new RefusedException(451, "4.4.3", String.valueOf(e.getMessage()));
                 }
-                current.storeIsAway();
+                current.failedAt(node);
                 throw new RefusedException(Reply.unavailable(e));
             }
         }

@@ -1,6 +1,7 @@
 package io.culver.lmtp.store;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+
 import io.culver.model.AccountId;
 import io.culver.model.FiledMessage;
 import io.culver.model.Flags;
@@ -10,6 +11,7 @@ import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
 import io.culver.model.Undelivered;
 import io.culver.model.sieve.FilterOffer;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,19 @@ import java.util.Optional;
 public interface MailStore {
     /** The recipient of mail to an address; empty if there is none. */
     Optional<Recipient> find(LoginName address);
+
+    /**
+     * The name of the node that {@link #find} asks, so that its trouble can be kept from others.
+     * Never fails.
+     */
+    default String nodeOf(LoginName address) {
+        return "";
+    }
+
+    /** The same for the node that stores an account's mail. */
+    default String nodeOf(AccountId account) {
+        return "";
+    }
 
     /** The addresses of the users behind a group's address; none for any other. */
     List<String> expand(String address);
