@@ -12,6 +12,7 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.ListedMailbox;
 import io.culver.model.SpecialUse;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +43,7 @@ final class ListCommand implements Command.Authenticated<ListRequest> {
             out.send(ListResponse.separator("LIST"));
             return Reply.ok("LIST completed");
         }
-        var tree = MailboxTree.of(state);
+        var tree = MailboxTree.of(state, request.patterns());
         char separator = state.session().names().separator();
         List<BiConsumer<ListedMailbox, Responder>> extensions =
                 request.extensionOptions().stream().map(option -> option.begin(state)).toList();

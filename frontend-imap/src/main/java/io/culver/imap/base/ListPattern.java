@@ -1,6 +1,7 @@
 package io.culver.imap.base;
 
 import io.culver.imap.wire.ArgumentReader;
+
 import java.text.Normalizer;
 import java.util.Optional;
 
@@ -42,6 +43,17 @@ public record ListPattern(String text) {
         }
         return new ListPattern(
                 Normalizer.normalize(reference + pattern, Normalizer.Form.NFC)); // like names
+    }
+
+    /** False only if this matches neither the shown name nor any name above or below it. */
+    public boolean mayConcern(String name) {
+        int literal = 0;
+        while (literal < text.length()
+                && text.charAt(literal) != '*'
+                && text.charAt(literal) != '%') {
+            literal++;
+        }
+        return text.regionMatches(true, 0, name, 0, Math.min(literal, name.length()));
     }
 
     /** Whether a shown name matches. */

@@ -9,6 +9,7 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.NameForm;
 import io.culver.model.SpecialUse;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +42,7 @@ final class Lsub implements Command.Authenticated<Lsub.Request> {
     @Override
     public Reply run(Request request, State.LoggedIn state, Responder out) {
         Map<String, List<String>> found = new TreeMap<>();
-        var tree = MailboxTree.of(state);
+        var tree = MailboxTree.of(state, List.of(request.pattern()));
         for (Node mailbox : tree.nodes()) {
             if (mailbox.isSubscribed()) {
                 match(mailbox, tree, request.pattern(), state.session().names(), found);

@@ -2,9 +2,11 @@ package io.culver.imap.base;
 
 import io.culver.imap.protocol.State;
 import io.culver.model.ListedMailbox;
+import io.culver.model.MailboxName;
 import io.culver.model.NameForm;
 import io.culver.model.Right;
 import io.culver.model.SpecialUse;
+
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -53,9 +55,15 @@ public final class MailboxTree {
         List.copyOf(byName.keySet()).forEach(this::addMissingParents);
     }
 
-    /** The mailboxes that a session sees now. */
-    public static MailboxTree of(State.LoggedIn state) {
-        return new MailboxTree(state.account().mailboxes(), state.session().names());
+    /**
+     * The mailboxes that a session sees now, without other accounts that these patterns do not
+     * concern.
+     */
+    public static MailboxTree of(State.LoggedIn state, List<ListPattern> patterns) {
+        NameForm form = state.session().names();
+        Predicate<MailboxName> isNeeded =
+                root -> patterns.stream().anyMatch(it -> it.mayConcern(form.toShown(root)));
+        return new MailboxTree(state.account().mailboxes(isNeeded), form);
     }
 
     private void addMissingParents(String name) {

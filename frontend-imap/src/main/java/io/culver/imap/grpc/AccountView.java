@@ -14,6 +14,7 @@ import io.culver.model.MessageRows;
 import io.culver.model.SearchCriteria;
 import io.culver.model.SearchedMailbox;
 import io.culver.model.UidSet;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -132,6 +133,17 @@ record AccountView(AccountUse use, String prefix) {
     SearchedMailbox show(SearchedMailbox it) {
         return new SearchedMailbox(
                 toShown(it.id()), toShown(it.name()), it.uidValidity(), it.result(), it.at());
+    }
+
+    /**
+     * The name below which all mailboxes of another user are; empty if none of theirs can be shown.
+     */
+    Optional<MailboxName> root() {
+        try {
+            return Optional.of(new MailboxName(quotaRoot()));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
     }
 
     /** All mailboxes of an account share one quota root. RFC 9208 §3.1 */

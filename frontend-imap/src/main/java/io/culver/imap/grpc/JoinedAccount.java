@@ -29,6 +29,7 @@ import io.culver.model.SearchedMailbox;
 import io.culver.model.SpecialUse;
 import io.culver.model.login.Identity;
 import io.culver.model.login.SessionEndReason;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -59,6 +60,9 @@ final class JoinedAccount implements Account {
 
     /** The accounts of others that were found last. They check the user's rights themselves. */
     private List<AccountView> owners = List.of();
+
+    /** Those of them that the last list of mailboxes has needed. */
+    private List<AccountView> listed = List.of();
 
     /**
      * @param others opens the account of another user
@@ -137,14 +141,20 @@ final class JoinedAccount implements Account {
 
     @Override
     public List<ListedMailbox> mailboxes() {
+        return mailboxes(_ -> true);
+    }
+
+    @Override
+    public List<ListedMailbox> mailboxes(Predicate<MailboxName> isNeeded) {
         GrpcListing.Result mine = own.listing().list();
         owners = mine.owners();
-        if (owners.isEmpty()) {
+        listed = owners.stream().filter(it -> it.root().filter(isNeeded).isPresent()).toList();
+        if (listed.isEmpty()) {
             return mine.mailboxes();
         }
         Map<MailboxName, ListedMailbox> all = new TreeMap<>();
         mine.mailboxes().forEach(it -> all.put(it.name(), it));
-        for (AccountView owner : owners) {
+        for (AccountView owner : listed) {
             List<ListedMailbox> shared = mine.shared().get(owner);
             if (shared == null) {
                 shared = ofOther(others.apply(owner), GrpcAccount::mailboxes).orElse(List.of());
@@ -154,24 +164,25 @@ final class JoinedAccount implements Account {
         return List.copyOf(all.values());
     }
 
-    /** Reads something of all accounts of others that can be read. */
+    /** Reads something of the accounts of others that were listed last. */
     private <T> List<T> ofOthers(Function<GrpcAccount, T> read) {
-        return owners.stream().flatMap(it -> ofOther(others.apply(it), read).stream()).toList();
+        return listed.stream().flatMap(it -> ofOther(others.apply(it), read).stream()).toList();
     }
 
-    /** Empty if the account was deleted or is damaged. */
+    /**
+     * Empty if the account was deleted. A damaged one is refused, as programs delete the folders
+     * that a list lacks.
+     */
     private static <T> Optional<T> ofOther(GrpcAccount account, Function<GrpcAccount, T> read) {
         try {
             return Optional.of(read.apply(account));
         } catch (MailException refusal) {
-            boolean isGone =
-                    refusal.error() == MailError.NO_SUCH_ACCOUNT
-                            || refusal.error() == MailError.CORRUPTION
-                            || refusal.error() == MailError.INVALID;
-            if (isGone) {
-                return Optional.empty();
+            if (refusal.error() == MailError.CORRUPTION) {
+                throw new MailException(
+                        MailError.UNAVAILABLE, "An account that shares mailboxes is damaged");
             }
-            throw refusal;
+            refusal.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
+            return Optional.empty();
         }
     }
 

@@ -2,6 +2,7 @@ package io.culver.imap.protocol;
 
 import io.culver.model.MailboxName;
 import io.culver.model.NameForm;
+
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,12 @@ public final class Subtrees {
             name = form.parent(name.get());
         }
         return false;
+    }
+
+    /** Whether any mailbox at or below this name can be a top, or below one. */
+    public boolean mayContainAnyOf(MailboxName root) {
+        String shown = form.toShown(root);
+        return contain(root) || tops.stream().anyMatch(it -> it.startsWith(shown));
     }
 
     /** Whether the mailbox is a top, or anywhere below one. */

@@ -21,12 +21,14 @@ import io.culver.model.SearchedMailbox;
 import io.culver.model.SpecialUse;
 import io.culver.model.login.Identity;
 import io.culver.model.login.SessionEndReason;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The mail of a logged-in user. Except for {@link #news}, reads include all changes that were
@@ -66,6 +68,16 @@ public interface Account {
 
     /** All mailboxes and subscribed names, sorted by name. */
     List<ListedMailbox> mailboxes();
+
+    /**
+     * The same without the mailboxes of accounts that a command does not need, so that it neither
+     * waits for them nor fails with them.
+     *
+     * @param isNeeded gets the name below which the mailboxes of another account are
+     */
+    default List<ListedMailbox> mailboxes(Predicate<MailboxName> isNeeded) {
+        return mailboxes();
+    }
 
     /**
      * Selects a mailbox. Fails with NO_SUCH_MAILBOX.
@@ -117,7 +129,7 @@ public interface Account {
      */
     Map<AnnotationName, Octets> metadata(Optional<MailboxName> mailbox);
 
-    /** The annotations of all mailboxes that have any. */
+    /** The annotations of all mailboxes that have any, of the accounts that were listed last. */
     Map<MailboxId, Map<AnnotationName, Octets>> metadataOfMailboxes();
 
     /**

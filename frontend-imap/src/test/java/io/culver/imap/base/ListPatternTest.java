@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.time.Duration;
 
 /** RFC 9051 §6.3.9 */
 class ListPatternTest {
@@ -58,5 +59,24 @@ class ListPatternTest {
                         assertFalse(pattern.matches(name, '/'));
                     }
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "INBOX, false",
+        "INBOX/*, false",
+        "Sent%, false",
+        "Other Users/bob/*, false",
+        "*, true",
+        "%, true",
+        "%/ada/Team, true",
+        "Other Users, true",
+        "Other%, true",
+        "Other Users/ada, true",
+        "Other Users/ada/Team/%, true"
+    })
+    void concernsAnotherAccountOnlyIfItCanMatchAtAboveOrBelowItsName(
+            String pattern, boolean isConcerned) {
+        assertEquals(isConcerned, new ListPattern(pattern).mayConcern("Other Users/ada"));
     }
 }

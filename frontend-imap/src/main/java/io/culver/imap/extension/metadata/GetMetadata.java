@@ -13,6 +13,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.Octets;
+
 import java.util.Map;
 import java.util.Optional;
 
@@ -113,7 +114,8 @@ final class GetMetadata implements Command.Authenticated<GetMetadata.Request> {
     private static long sendMatching(
             ListPattern pattern, Request request, State.LoggedIn state, Responder out) {
         long longest = 0;
-        for (ListedMailbox it : state.account().mailboxes()) {
+        for (ListedMailbox it :
+                state.account().mailboxes(root -> pattern.mayConcern(root.value()))) {
             try {
                 if (it.id().isPresent() && pattern.matches(it.name().value(), '/')) {
                     longest = Math.max(longest, send(Optional.of(it.name()), request, state, out));

@@ -24,14 +24,17 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.store.Account;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.ListedMailbox;
+import io.culver.model.MailboxName;
 import io.culver.model.Right;
 import io.culver.model.SearchCriteria;
 import io.culver.model.SearchResult;
 import io.culver.model.SearchedMailbox;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * ESEARCH: searches several mailboxes, and sends a response for each in which it finds messages.
@@ -117,8 +120,10 @@ final class Esearch implements Command.Authenticated<Esearch.Request> {
 
     private static Reply searchMany(
             Request request, SearchProgram.Keys keys, State.LoggedIn state, Responder out) {
+        Predicate<MailboxName> isNeeded =
+                root -> request.sources().stream().anyMatch(it -> it.mayConcern(root));
         List<ListedMailbox> mailboxes =
-                state.account().mailboxes().stream()
+                state.account().mailboxes(isNeeded).stream()
                         .filter(it -> isSearched(it, request.sources(), state))
                         .toList();
         if (mailboxes.size() > FrontendLimits.SEARCHED_MAILBOXES) {

@@ -6,6 +6,7 @@ import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxName;
 import io.culver.model.NameForm;
+
 import java.util.List;
 
 /**
@@ -70,6 +71,15 @@ record SearchSource(Kind kind, Subtrees named) {
             case MAILBOXES -> named.contain(name, 0);
             case SUBTREE -> named.contain(name);
             case SUBTREE_ONE -> named.contain(name, 1);
+        };
+    }
+
+    /** Whether this source may include mailboxes of another account, which are below this name. */
+    boolean mayConcern(MailboxName root) {
+        return switch (kind) {
+            case INBOXES, PERSONAL -> false;
+            case SELECTED, SUBSCRIBED -> true;
+            case MAILBOXES, SUBTREE, SUBTREE_ONE -> named.mayContainAnyOf(root);
         };
     }
 }

@@ -1,21 +1,28 @@
 package io.culver.imap.extension.notify;
 
+import io.culver.imap.base.ListPattern;
 import io.culver.imap.base.MailboxTree;
 import io.culver.imap.protocol.State;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxName;
 import io.culver.model.NameForm;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Describes inboxes whose shown children are not the stored ones, as with the prefix {@code
- * INBOX.}. The news of an account cannot tell whether they have any, so all mailboxes are listed,
- * at most once.
+ * INBOX.}. The news of an account cannot tell whether they have any, so the mailboxes are listed,
+ * at most once for each inbox.
  */
 final class ShownInboxes {
     private final State.LoggedIn state;
     private final NameForm form;
-    private Optional<MailboxTree> tree = Optional.empty();
+
+    /** By the shown name of the inbox. */
+    private final Map<String, MailboxTree> trees = new HashMap<>();
 
     ShownInboxes(State.LoggedIn state) {
         this.state = state;
@@ -26,7 +33,7 @@ final class ShownInboxes {
     Optional<ListedMailbox> above(MailboxName name) {
         return form.parent(form.toShown(name))
                 .filter(this::isSuchInbox)
-                .flatMap(it -> tree().find(it))
+                .flatMap(it -> tree(it).find(it))
                 .flatMap(MailboxTree.Node::listed);
     }
 
@@ -44,22 +51,21 @@ final class ShownInboxes {
      */
     Optional<ListNotification> describe(MailboxName name, Optional<MailboxName> old) {
         return form.hasOtherChildren(name)
-                ? tree().find(form.toShown(name))
+                ? tree(form.toShown(name))
+                        .find(form.toShown(name))
                         .flatMap(node ->
                                 node.listed()
                                         .map(it ->
                                                 new ListNotification(
                                                         it,
                                                         node.exists(),
-                                                        tree().hasChildren(node),
+                                                        tree(node.name()).hasChildren(node),
                                                         old)))
                 : Optional.empty();
     }
 
-    private MailboxTree tree() {
-        if (tree.isEmpty()) {
-            tree = Optional.of(MailboxTree.of(state));
-        }
-        return tree.get();
+    private MailboxTree tree(String inbox) {
+        return trees.computeIfAbsent(
+                inbox, _ -> MailboxTree.of(state, List.of(new ListPattern(inbox))));
     }
 }

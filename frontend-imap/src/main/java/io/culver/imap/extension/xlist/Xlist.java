@@ -12,6 +12,7 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.MailboxName;
 import io.culver.model.SpecialUse;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,7 +41,7 @@ final class Xlist implements Command.Authenticated<Xlist.Request> {
         if (pattern.equals(ListPattern.EMPTY)) {
             out.send(ListResponse.separator("XLIST"));
         }
-        var tree = MailboxTree.of(state);
+        var tree = MailboxTree.of(state, List.of(pattern));
         char separator = state.session().names().separator();
         for (Node mailbox : tree.nodes()) {
             boolean isNoselect = tree.isNoselect(mailbox);
