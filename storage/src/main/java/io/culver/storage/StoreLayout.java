@@ -1,6 +1,8 @@
 package io.culver.storage;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What kind of store a process uses, and its nodes as far as the process knows them.
@@ -8,8 +10,9 @@ import java.util.List;
  * @param id tells this store from all others, also from its restored backups; operators read it.
  *     Stores in memory all have the same, as they have no mail to keep.
  * @param nodes empty for a store in this process
+ * @param delay how long a small read takes, if this process probes the store
  */
-public record StoreLayout(Kind kind, String id, List<Node> nodes) {
+public record StoreLayout(Kind kind, String id, List<Node> nodes, Optional<Duration> delay) {
     public enum Kind {
         MEMORY,
         EMBEDDED,
@@ -20,8 +23,21 @@ public record StoreLayout(Kind kind, String id, List<Node> nodes) {
      * A node of the store.
      *
      * @param isUp false if this process knows that it is down
+     * @param delay how long a small read through this node takes, if this process probes it
+     * @param isPassedOver whether this process asks it last, as it is far slower than the others
      */
-    public record Node(String address, String datacenter, String rack, boolean isUp) {}
+    public record Node(
+            String address,
+            String datacenter,
+            String rack,
+            boolean isUp,
+            Optional<Duration> delay,
+            boolean isPassedOver) {}
+
+    /** A store that is not probed. */
+    public StoreLayout(Kind kind, String id, List<Node> nodes) {
+        this(kind, id, nodes, Optional.empty());
+    }
 
     public StoreLayout {
         nodes = List.copyOf(nodes);

@@ -14,6 +14,7 @@ import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.embedded.EmbeddedConfig;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
+
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +52,7 @@ public final class Stores {
             case EMBEDDED -> embedded(settings);
             case CASSANDRA -> {
                 CassandraConfig config = config(settings.cassandra());
-                yield StoreWait.open(() -> CassandraStore.open(config, telemetry, meters));
+                yield StoreWait.open(() -> CassandraStore.openToServe(config, telemetry, meters));
             }
             case MEMORY -> MemoryStore.open();
         };

@@ -13,12 +13,18 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.culver.model.MailError;
+
 import io.culver.model.MailException;
+import io.culver.model.Neighbour;
 import io.culver.storage.Compaction;
 import io.culver.storage.StorageLimit;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.WritePermit;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,9 +39,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Executes statements and waits for their results, at most until a deadline. Thread-safe. */
 public final class CqlClient implements AutoCloseable {
@@ -64,6 +67,8 @@ public final class CqlClient implements AutoCloseable {
     private final UnresponsiveNodesLast nodes;
     private final Duration deadline;
     private final SlowCluster slow = new SlowCluster(System::nanoTime, this::probe);
+
+    private volatile Optional<NodeProbes> probes = Optional.empty();
 
     public CqlClient(CqlSession session, Duration requestTimeout) {
         this.session = session;
@@ -97,7 +102,7 @@ public final class CqlClient implements AutoCloseable {
         if (permit.equals(WritePermit.NONE) || !isWrite(statement)) {
             return statement;
         }
-        long timestamp = session.getContext().getTimestampGenerator().next();
+        long timestamp = timestamp();
         permit.require();
         permit.noteWrite();
         return statement.setQueryTimestamp(timestamp);
@@ -109,14 +114,20 @@ public final class CqlClient implements AutoCloseable {
                         && !bound.getPreparedStatement().getQuery().startsWith("SELECT"));
     }
 
+    /**
+     * Probes the nodes from now on. Slow ones are passed over, and {@link #layout} has the delays.
+     */
+    public void startProbes() {
+        probes = Optional.of(NodeProbes.start(session));
+    }
+
     /** The nodes of all datacenters, as the driver knows them. Sends nothing. */
     public StoreLayout layout(String storeId) {
         return new StoreLayout(
                 StoreLayout.Kind.CASSANDRA,
                 storeId,
-                session.getMetadata().getNodes().values().stream()
-                        .map(CqlClient::describe)
-                        .toList());
+                session.getMetadata().getNodes().values().stream().map(this::describe).toList(),
+                probes.map(NodeProbes::storeDelay));
     }
 
     /**
@@ -129,7 +140,7 @@ public final class CqlClient implements AutoCloseable {
         return "the keyspace %s (%s)".formatted(keyspace, table.getUuid("id"));
     }
 
-    private static StoreLayout.Node describe(Node node) {
+    private StoreLayout.Node describe(Node node) {
         String address =
                 node.getEndPoint().resolve() instanceof InetSocketAddress it
                         ? it.getHostString() + ":" + it.getPort()
@@ -140,7 +151,9 @@ public final class CqlClient implements AutoCloseable {
                 address,
                 Objects.toString(node.getDatacenter(), ""),
                 Objects.toString(node.getRack(), ""),
-                !isDown);
+                !isDown,
+                probes.flatMap(it -> it.delayOf(node)),
+                nodes.isPassedOver(node));
     }
 
     public Compaction compaction() {
@@ -193,7 +206,12 @@ public final class CqlClient implements AutoCloseable {
      * from the future after some hours.
      */
     public long timestampBefore(long written) {
-        return Math.min(written - 1, session.getContext().getTimestampGenerator().next());
+        return Math.min(written - 1, timestamp());
+    }
+
+    /** A timestamp by this node's clock, in microseconds. */
+    public long timestamp() {
+        return session.getContext().getTimestampGenerator().next();
     }
 
     /**
@@ -340,7 +358,7 @@ public final class CqlClient implements AutoCloseable {
     }
 
     public static MailException unavailable() {
-        return new MailException(MailError.UNAVAILABLE, "The store does not answer");
+        return Neighbour.STORE.failure();
     }
 
     @Override

@@ -7,8 +7,12 @@ import com.datastax.oss.driver.api.core.servererrors.CoordinatorException;
 import com.datastax.oss.driver.api.core.session.Request;
 import com.datastax.oss.driver.api.core.session.Session;
 import com.datastax.oss.driver.internal.core.loadbalancing.DefaultLoadBalancingPolicy;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,11 +21,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The driver's default load balancing, but with unresponsive nodes last. The driver itself avoids a
- * node only when ten requests wait for it; an account has one commit at a time.
+ * The driver's default load balancing, but with unresponsive and slow nodes last. The driver itself
+ * avoids a node only when ten requests wait for it; an account has one commit at a time.
  */
 public final class UnresponsiveNodesLast extends DefaultLoadBalancingPolicy {
     /**
@@ -38,6 +41,7 @@ public final class UnresponsiveNodesLast extends DefaultLoadBalancingPolicy {
 
     private final AtomicInteger lateness = new AtomicInteger();
     private final UnresponsiveNodes<Node> pending = new UnresponsiveNodes<>();
+    private volatile Set<Node> slow = Set.of();
     private volatile @Nullable ContactPoints contactPoints; // null until the session is connected
     private volatile @Nullable Session session; // the driver uses one session per policy
 
@@ -71,16 +75,33 @@ public final class UnresponsiveNodesLast extends DefaultLoadBalancingPolicy {
         this.session = session;
         Queue<Node> plan = super.newQueryPlan(request, session);
         Set<Node> unresponsive = unresponsive();
-        if (unresponsive.isEmpty()) {
+        Set<Node> passedOver = slow;
+        if (unresponsive.isEmpty() && passedOver.isEmpty()) {
             return plan;
         }
         List<Node> last = new ArrayList<>();
         Queue<Node> ordered = new ConcurrentLinkedQueue<>();
         for (Node node = plan.poll(); node != null; node = plan.poll()) {
-            (unresponsive.contains(node) ? last : ordered).add(node);
+            (unresponsive.contains(node) || passedOver.contains(node) ? last : ordered).add(node);
         }
         ordered.addAll(last);
         return ordered;
+    }
+
+    /** The nodes of this datacenter that are up, in a fixed order. */
+    List<Node> liveNodes() {
+        return getLiveNodes().dc(getLocalDatacenter()).stream()
+                .sorted(Comparator.comparing(it -> it.getEndPoint().toString()))
+                .toList();
+    }
+
+    /** Asks these nodes last from now on, as they are far slower than the others. */
+    void passOver(Set<Node> nodes) {
+        slow = nodes;
+    }
+
+    boolean isPassedOver(Node node) {
+        return slow.contains(node);
     }
 
     /** Whether some node is unresponsive while most others are not. */

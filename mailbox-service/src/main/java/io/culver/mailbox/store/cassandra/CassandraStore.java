@@ -12,6 +12,7 @@ import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.CqlClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
+
 import java.util.UUID;
 import java.util.function.Predicate;
 
@@ -26,6 +27,21 @@ public final class CassandraStore {
     public static Store open(
             CassandraConfig config, OpenTelemetry telemetry, MeterRegistry meters) {
         return CassandraCluster.open(config, telemetry, meters, CassandraStore::storeOn);
+    }
+
+    /**
+     * As {@link #open}, for a server, which also {@linkplain CqlClient#startProbes probes} the
+     * nodes.
+     */
+    public static Store openToServe(
+            CassandraConfig config, OpenTelemetry telemetry, MeterRegistry meters) {
+        return CassandraCluster.open(config, telemetry, meters, CassandraStore::probedStoreOn);
+    }
+
+    private static Store probedStoreOn(CqlClient client, boolean joinsSmallMessages) {
+        Store store = storeOn(client, joinsSmallMessages);
+        client.startProbes();
+        return store;
     }
 
     /** A store into which a backup is restored. */
