@@ -12,6 +12,7 @@ import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
 import io.culver.storage.catalogue.Section;
+
 import java.util.List;
 
 /** What the registry stores for the core of a mailbox node. */
@@ -60,7 +61,16 @@ public final class CoreSections {
                             SKIPPED,
                             Erasure.byTopic("when its last hold has ended")));
 
-    public static final List<Section> ALL = List.of(STORE, MOVED, HOLD, LINGERING_HOLD);
+    public static final Section SETTING_TIME =
+            new Section(
+                    "setting-time-HASH",
+                    "`last`",
+                    "on Cassandra: the last timestamp for settings of these accounts, in eight octets",
+                    Bound.readByName("1"),
+                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
+
+    public static final List<Section> ALL =
+            List.of(STORE, MOVED, HOLD, LINGERING_HOLD, SETTING_TIME);
 
     private CoreSections() {}
 }

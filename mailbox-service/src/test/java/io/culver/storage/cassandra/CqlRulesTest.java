@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,8 +19,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 
 /**
  * Checks all CQL, in schema files and in text blocks of this package, against the rules that make
@@ -239,7 +240,7 @@ class CqlRulesTest {
     }
 
     @Test
-    void usesNoTtlAndTimestampsOnlyToMoveMetasOrMergeTombstones() {
+    void usesNoTtlAndTimestampsOnlyForSettingsOrToMoveMetasOrMergeTombstones() {
         for (Statement statement : statements) {
             String cql = statement.cql.toUpperCase(Locale.ROOT);
             assertFalse(cql.contains("TTL"), statement::toString);
@@ -249,8 +250,14 @@ class CqlRulesTest {
                             && statement
                                     .written()
                                     .anyMatch(Set.of("message_meta", "slim_meta")::contains);
+            // The check of expiry is no setting: an older one only causes another check.
+            boolean isSetting =
+                    !statement.name.equals("SET_CHECK")
+                            && statement
+                                    .written()
+                                    .anyMatch(Set.of("expiry", "retention", "uidl")::contains);
             assertEquals(
-                    movesMeta || statement.mergesTombstones(),
+                    isSetting || movesMeta || statement.mergesTombstones(),
                     cql.contains("USING "),
                     statement::toString);
             assertFalse(cql.matches(".*\\bSTATIC\\b.*"), statement::toString);

@@ -1,5 +1,6 @@
 package io.culver.mailbox.store.cassandra;
 
+import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.cassandra.CassandraAccountStore;
 import io.culver.accounts.store.cassandra.LoadedNames;
 import io.culver.mailbox.store.LoadedRows;
@@ -68,6 +69,8 @@ public final class CassandraStore {
                 size -> joinsSmallMessages && size.octets() <= SMALL_OCTETS;
         var blobs = new CassandraBlobStore(new BlobChunkTable(client), metas, isBesideMeta, true);
         String id = client.readStoreId();
+        AccountStore accounts = CassandraAccountStore.on(client);
+        var times = new SettingTimes(accounts.registry(), client::timestamp);
         return new Store(
                 new CassandraAccountLog(new AccountLogTable(client), () -> loadedRows(client)),
                 new CassandraSnapshotStore(new AccountObjectTable(client)),
@@ -75,11 +78,11 @@ public final class CassandraStore {
                 blobs,
                 new IndexManifestTable(client),
                 new ParcelTable(client),
-                new RetentionTable(client),
-                new UidlTable(client),
-                new ExpiryTable(client),
+                new RetentionTable(client, times),
+                new UidlTable(client, times),
+                new ExpiryTable(client, times),
                 new LogPositionTable(client),
-                CassandraAccountStore.on(client),
+                accounts,
                 StoreBackup.NONE,
                 LostChanges.NONE,
                 () -> client.layout(id),

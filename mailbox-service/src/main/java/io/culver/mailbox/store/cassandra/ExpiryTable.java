@@ -3,6 +3,7 @@ package io.culver.mailbox.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
+
 import io.culver.mailbox.store.ExpiryPeriod;
 import io.culver.mailbox.store.ExpiryRows;
 import io.culver.mailbox.store.ExpirySetting;
@@ -10,6 +11,7 @@ import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
+
 import java.util.Optional;
 
 /** Table {@code expiry}: one row per account whose Trash or Junk is emptied. */
@@ -20,7 +22,7 @@ final class ExpiryTable implements ExpiryRows {
             """;
     private static final String SET =
             """
-            UPDATE expiry SET trash_days = :trash, junk_days = :junk WHERE account_id = :account
+            UPDATE expiry USING TIMESTAMP :time SET trash_days = :trash, junk_days = :junk WHERE account_id = :account
             """;
     private static final String SET_CHECK =
             """
@@ -28,16 +30,18 @@ final class ExpiryTable implements ExpiryRows {
             """;
     private static final String DELETE =
             """
-            DELETE FROM expiry WHERE account_id = :account
+            DELETE FROM expiry USING TIMESTAMP :time WHERE account_id = :account
             """;
 
     private final CqlClient client;
+    private final SettingTimes times;
     private final PreparedStatement select;
     private final PreparedStatement set;
     private final PreparedStatement setCheck;
     private final PreparedStatement delete;
 
-    ExpiryTable(CqlClient client) {
+    ExpiryTable(CqlClient client, SettingTimes times) {
+        this.times = times;
         this.client = client;
         select = client.prepare(SELECT);
         set = client.prepare(SET);
@@ -64,7 +68,8 @@ final class ExpiryTable implements ExpiryRows {
 
     @Override
     public void put(AccountId account, ExpirySetting setting) {
-        client.row(with(with(of(set, account), "trash", setting.trash()), "junk", setting.junk()));
+        client.row(
+                with(with(timed(set, account), "trash", setting.trash()), "junk", setting.junk()));
     }
 
     private static BoundStatement with(
@@ -81,7 +86,11 @@ final class ExpiryTable implements ExpiryRows {
 
     @Override
     public void delete(AccountId account) {
-        client.row(of(delete, account));
+        client.row(timed(delete, account));
+    }
+
+    private BoundStatement timed(PreparedStatement write, AccountId account) {
+        return of(write, account).setLong("time", times.next(account));
     }
 
     private static BoundStatement of(PreparedStatement statement, AccountId account) {

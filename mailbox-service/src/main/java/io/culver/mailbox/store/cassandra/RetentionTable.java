@@ -3,10 +3,12 @@ package io.culver.mailbox.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
+
 import io.culver.mailbox.store.RetentionSetting;
 import io.culver.mailbox.store.RetentionSettings;
 import io.culver.model.AccountId;
 import io.culver.storage.cassandra.CqlClient;
+
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,19 +22,21 @@ final class RetentionTable implements RetentionSettings {
     private static final String INSERT =
             """
             INSERT INTO retention (account_id, period, changed_at, kept_from)
-            VALUES (:account, :period, :changed, :kept)
+            VALUES (:account, :period, :changed, :kept) USING TIMESTAMP :time
             """;
     private static final String DELETE =
             """
-            DELETE FROM retention WHERE account_id = :account
+            DELETE FROM retention USING TIMESTAMP :time WHERE account_id = :account
             """;
 
     private final CqlClient client;
+    private final SettingTimes times;
     private final PreparedStatement select;
     private final PreparedStatement insert;
     private final PreparedStatement delete;
 
-    RetentionTable(CqlClient client) {
+    RetentionTable(CqlClient client, SettingTimes times) {
+        this.times = times;
         this.client = client;
         select = client.prepare(SELECT);
         insert = client.prepare(INSERT);
@@ -59,6 +63,7 @@ final class RetentionTable implements RetentionSettings {
         BoundStatement row =
                 insert.bind()
                         .setUuid("account", account.value())
+                        .setLong("time", times.next(account))
                         .setToNull("period")
                         .setInstant("changed", setting.changed())
                         .setInstant("kept", setting.from());
@@ -70,6 +75,10 @@ final class RetentionTable implements RetentionSettings {
 
     @Override
     public void delete(AccountId account) {
-        client.row(delete.bind().setUuid("account", account.value()).setIdempotent(true));
+        client.row(
+                delete.bind()
+                        .setLong("time", times.next(account))
+                        .setUuid("account", account.value())
+                        .setIdempotent(true));
     }
 }

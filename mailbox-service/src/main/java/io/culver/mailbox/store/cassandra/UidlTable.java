@@ -2,10 +2,12 @@ package io.culver.mailbox.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+
 import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
+
 import java.util.List;
 
 /** Table {@code uidl}: one partition per account. */
@@ -16,19 +18,21 @@ final class UidlTable implements UidlPages {
             """;
     private static final String INSERT =
             """
-            INSERT INTO uidl (account_id, page, value) VALUES (:account, :page, :value)
+            INSERT INTO uidl (account_id, page, value) VALUES (:account, :page, :value) USING TIMESTAMP :time
             """;
     private static final String DELETE =
             """
-            DELETE FROM uidl WHERE account_id = :account
+            DELETE FROM uidl USING TIMESTAMP :time WHERE account_id = :account
             """;
 
     private final CqlClient client;
+    private final SettingTimes times;
     private final PreparedStatement select;
     private final PreparedStatement insert;
     private final PreparedStatement delete;
 
-    UidlTable(CqlClient client) {
+    UidlTable(CqlClient client, SettingTimes times) {
+        this.times = times;
         this.client = client;
         select = client.prepare(SELECT);
         insert = client.prepare(INSERT);
@@ -47,14 +51,18 @@ final class UidlTable implements UidlPages {
     @Override
     public void put(AccountId account, Page page) {
         client.row(
-                of(insert, account)
+                timed(insert, account)
                         .setInt("page", page.number())
                         .setByteBuffer("value", page.value().asReadOnlyBuffer()));
     }
 
     @Override
     public void deleteAll(AccountId account) {
-        client.row(of(delete, account));
+        client.row(timed(delete, account));
+    }
+
+    private BoundStatement timed(PreparedStatement write, AccountId account) {
+        return of(write, account).setLong("time", times.next(account));
     }
 
     private static BoundStatement of(PreparedStatement statement, AccountId account) {
