@@ -6,6 +6,7 @@ import static io.culver.node.cut.Scene.Trait.NO_STATUS;
 import static io.culver.node.cut.Scene.Trait.UNSEEN;
 
 import io.culver.accounts.credential.OneTimeCode;
+
 import java.time.Duration;
 import java.util.List;
 
@@ -37,7 +38,7 @@ final class AccountScenes {
                 Scene.of("account rename {account:$ada, newName:$king}")
                         .after(ProgramScenes::setSignature)
                         .then("account rename {account:$king, newName:$ada}"),
-                Scene.of("account disable {account:$ada}"),
+                Scene.of("account disable {account:$ada}").then("account enable {account:$ada}"),
                 Scene.of("account enable {account:$ada}")
                         .after("account disable {account:$ada}")
                         .then("account disable {account:$ada}"),

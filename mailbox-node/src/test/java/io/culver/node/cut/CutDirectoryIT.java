@@ -10,6 +10,7 @@ import com.datastax.oss.driver.api.core.cql.BatchStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.Statement;
+
 import io.culver.accounts.limits.IntentLimits;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.store.Store;
@@ -20,6 +21,16 @@ import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.SharedCassandra;
 import io.culver.testkit.proof.Proof;
 import io.culver.testkit.proof.ProofSize;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,14 +44,6 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The scenes of the directory on Cassandra, where one call of a port is several statements. A
@@ -134,8 +137,11 @@ class CutDirectoryIT {
     @TestFactory
     Stream<DynamicTest> eachIsCutAtEachStatement() {
         List<Scene> scenes = AccountScenes.directory();
-        // Nothing can recall a conditional write that was sent, if its condition holds again.
-        scenes.forEach(Scene::then);
+        // A row that does not exist has no version. So a late INSERT finds it as it was, after a
+        // deletion.
+        scenes.stream()
+                .filter(it -> it.name.matches("account (add|undelete) .*"))
+                .forEach(Scene::then);
         return CutOperationsTest.tests(
                 scenes, CutDirectoryIT::emptied, folder, !ProofSize.isFull());
     }

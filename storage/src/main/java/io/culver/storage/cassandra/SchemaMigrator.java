@@ -3,7 +3,12 @@ package io.culver.storage.cassandra;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+
 import io.culver.storage.UnusableStoreException;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,8 +20,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies the schema files that a keyspace lacks. If several processes start at once, each file is
@@ -54,7 +57,8 @@ final class SchemaMigrator {
                     "V017__registry.cql",
                     "V018__event_position.cql",
                     "V019__thread_link.cql",
-                    "V020__slim_meta.cql");
+                    "V020__slim_meta.cql",
+                    "V021__login_version.cql");
 
     /**
      * Recorded while some mail may be in a bucket only. It has no file, but follows {@link #FILES},

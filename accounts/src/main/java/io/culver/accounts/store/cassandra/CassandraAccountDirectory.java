@@ -4,6 +4,9 @@ import static com.datastax.oss.driver.api.core.ConsistencyLevel.LOCAL_QUORUM;
 import static com.datastax.oss.driver.api.core.ConsistencyLevel.LOCAL_SERIAL;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
+
+import io.culver.accounts.limits.AccountLimit;
+import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DeletionIndex;
@@ -11,10 +14,12 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.cassandra.AccountNameTable.Claim;
 import io.culver.accounts.store.cassandra.LoginTable.Keyed;
+import io.culver.faults.history.Outcome;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.storage.WritePermit;
 import io.culver.storage.cassandra.CasOutcome;
+
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -166,13 +171,25 @@ final class CassandraAccountDirectory implements AccountDirectory {
     @Override
     public boolean delete(LoginName name, Instant time) {
         Optional<Keyed> row = row(name);
-        if (row.isEmpty()) {
-            return false;
+        for (int attempt = 0; row.isPresent(); attempt++) {
+            if (attempt == AccountLimits.LOST_RACES) {
+                throw AccountLimit.LOST_RACES.refusal();
+            }
+            if (delete(row.get(), time)) {
+                return true;
+            }
+            // A login may have renewed the password's hash meanwhile.
+            AccountId account = row.get().entry().account();
+            row = row(name).filter(it -> it.entry().account().equals(account));
         }
-        List<Claim> claims = claims(row.get(), row.get().entry().names());
-        var deletion = new Deletion(row.get().entry(), time);
+        return false;
+    }
+
+    private boolean delete(Keyed row, Instant time) {
+        List<Claim> claims = claims(row, row.entry().names());
+        var deletion = new Deletion(row.entry(), time);
         putDeletion(deletion);
-        CasOutcome outcome = accounts.delete(row.get());
+        CasOutcome outcome = accounts.delete(row);
         if (outcome == CasOutcome.APPLIED || outcome == CasOutcome.UNKNOWN) {
             keepRecord(deletion);
         }
