@@ -1,6 +1,7 @@
 package io.culver.node.feature.bucket;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.limits.ObjectLimits;
@@ -21,6 +22,7 @@ import io.culver.node.frame.walk.NodeJobs;
 import io.culver.storage.Parallel;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -291,6 +293,11 @@ public final class ObjectCommands {
     /** Why moving is paused, by the last check. Calls no bucket. */
     public Optional<String> trouble() {
         return environment.watch().trouble().map(Throwable::getMessage);
+    }
+
+    /** The names of the buckets that have been slow lately. Calls none. */
+    public List<String> slow() {
+        return environment.watch().slow();
     }
 
     /** Why rows are not deleted; empty if they are. */

@@ -6,15 +6,19 @@ import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Knows whether the buckets may be changed, and raises the alarm if not. Thread-safe. */
 public final class BucketWatch {
@@ -39,6 +43,9 @@ public final class BucketWatch {
     private volatile Optional<Unread> unread = Optional.empty();
 
     private record Unread(Bucket bucket, String object, long offset, BucketException cause) {}
+
+    /** Until when each bucket counts as slow, by its name. */
+    private final Map<String, Instant> slowUntil = new ConcurrentHashMap<>();
 
     /**
      * @param round the time after which failed work is tried again
@@ -109,6 +116,26 @@ public final class BucketWatch {
                     .log("Old mail cannot be read");
         }
         unread = Optional.of(new Unread(bucket, object, offset, cause));
+    }
+
+    /**
+     * Notes that the other bucket keeps answering sooner. After the next check, reads try this one
+     * again.
+     */
+    public void readSlowly(Bucket bucket) {
+        if (!slow().contains(bucket.name())) {
+            log.atWarn()
+                    .addKeyValue("bucket", bucket.name())
+                    .log("Bucket is slow; old mail is read from the other one");
+        }
+        slowUntil.put(
+                bucket.name(), clock.instant().plus(ObjectLimits.CHECK_INTERVAL.multipliedBy(2)));
+    }
+
+    /** The names of the buckets that have been slow lately. */
+    public List<String> slow() {
+        slowUntil.values().removeIf(clock.instant()::isAfter);
+        return slowUntil.keySet().stream().sorted().toList();
     }
 
     private void readAgain() {

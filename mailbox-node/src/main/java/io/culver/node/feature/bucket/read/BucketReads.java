@@ -2,26 +2,45 @@ package io.culver.node.feature.bucket.read;
 
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.work.Step;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Neighbour;
 import io.culver.model.Octets;
+import io.culver.model.probe.SecondRequests;
 import io.culver.node.feature.bucket.access.BucketWatch;
 import io.culver.node.feature.bucket.domain.Extent;
+import io.culver.storage.Parallel;
+import io.culver.storage.Race;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;
+
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Reads ranges from whichever bucket has them, within a bound of memory. Thread-safe. */
 final class BucketReads {
+    /**
+     * Instead of the index of a bucket: the one that has been faster, and the other one too if it
+     * is late.
+     */
+    static final int FASTEST = -1;
+
     private static final int KIBIBYTE = 1024;
+
+    /** A bucket that sends fewer octets a second is late. */
+    private static final int PACE = 2 * 1024 * 1024;
 
     /** How long a read waits for the only one that a failing bucket gets. */
     private static final Duration TRIAL_WAIT = Duration.ofMillis(250);
@@ -33,8 +52,11 @@ final class BucketReads {
     private final int room;
 
     private final Semaphore free;
+    private final Executor threads;
+    private final SecondRequests budget = new SecondRequests();
 
-    BucketReads(List<Bucket> buckets, BucketWatch watch, long octets) {
+    BucketReads(List<Bucket> buckets, BucketWatch watch, long octets, Executor threads) {
+        this.threads = threads;
         this.sources = buckets.stream().map(it -> new Source(it)).toList();
         this.watch = watch;
         room = Math.toIntExact(octets / KIBIBYTE);
@@ -43,14 +65,15 @@ final class BucketReads {
 
     /** The refusal for clients, who do not learn where the bucket is. */
     static MailException unavailable() {
-        return new MailException(MailError.UNAVAILABLE, "Old mail cannot be read now");
+        return Neighbour.BUCKET.failure();
     }
 
     /**
      * Empty if no bucket has the object. Fails with {@code UNAVAILABLE} if one does not answer and
      * no other has it.
      *
-     * @param first the index of the bucket to begin with; may be beyond the last
+     * @param first {@link #FASTEST}, or the index of the bucket to begin with, which may be beyond
+     *     the last
      */
     Optional<Octets> read(Extent extent, int first) {
         int needed =
@@ -58,38 +81,113 @@ final class BucketReads {
         if (!acquire(free, needed, ObjectLimits.READ_TIME)) {
             throw unavailable();
         }
-        try {
+        budget.countFirst();
+        try (var read = new Read(extent, inOrder(first), needed)) {
+            return read.run(first == FASTEST);
+        }
+    }
+
+    /** One that fails is last. So is one that is slow, unless the caller asks for it. */
+    private List<Source> inOrder(int first) {
+        List<Source> order = new ArrayList<>(sources);
+        Collections.rotate(order, -Math.max(0, first));
+        boolean isSlow =
+                first == FASTEST && order.getFirst().isSlow() && !order.getLast().isFailing();
+        return isSlow || order.getFirst().isFailing() ? order.reversed() : order;
+    }
+
+    /** The requests for one range. It has taken room for one of them. */
+    private final class Read implements AutoCloseable {
+        private final Extent extent;
+        private final Deque<Source> unasked;
+        private final int needed;
+        private final Race<Optional<Octets>> race = new Race<>(threads);
+        private final SequencedMap<Future<Optional<Octets>>, Source> running =
+                new LinkedHashMap<>();
+        private final long end = System.nanoTime() + ObjectLimits.READ_TIME.toNanos();
+        private int taken;
+
+        Read(Extent extent, List<Source> order, int needed) {
+            this.extent = extent;
+            this.unasked = new ArrayDeque<>(order);
+            this.needed = needed;
+            taken = needed;
+        }
+
+        Optional<Octets> run(boolean mayAskBoth) {
             boolean hasFailed = false;
-            for (Source source : inOrder(first)) {
+            askNext();
+            Optional<Future<Optional<Octets>>> early =
+                    mayAskBoth ? awaitOrAskBoth() : Optional.empty();
+            while (!running.isEmpty()) {
+                Future<Optional<Octets>> ended =
+                        early.filter(running::containsKey).orElseGet(this::awaitNext);
+                Source first = running.firstEntry().getValue();
+                Source source = running.remove(ended);
                 try {
-                    Optional<Octets> found = source.read(extent);
+                    Optional<Octets> found = Parallel.await(ended);
                     if (found.isPresent()) {
+                        first.count(source == first);
                         return found;
                     }
                 } catch (BucketException _) {
                     hasFailed = true; // the watch knows the cause
+                }
+                if (running.isEmpty() && !unasked.isEmpty()) {
+                    askNext();
                 }
             }
             if (hasFailed) {
                 throw unavailable();
             }
             return Optional.empty();
-        } finally {
-            free.release(needed);
         }
-    }
 
-    /** One that fails is last. */
-    private List<Source> inOrder(int first) {
-        List<Source> order = new ArrayList<>(sources);
-        Collections.rotate(order, -first);
-        return order.getFirst().isFailing() ? order.reversed() : order;
+        private void askNext() {
+            Source source = unasked.removeFirst();
+            running.put(race.begin(() -> source.read(extent)), source);
+        }
+
+        private Optional<Future<Optional<Octets>>> awaitOrAskBoth() {
+            Duration transfer = Duration.ofSeconds(extent.length()).dividedBy(PACE);
+            Optional<Future<Optional<Octets>>> ended =
+                    race.next(SecondRequests.PATIENCE.plus(transfer));
+            if (ended.isEmpty()
+                    && !unasked.isEmpty()
+                    && budget.trySpend()
+                    && free.tryAcquire(needed)) {
+                taken += needed;
+                askNext();
+            }
+            return ended;
+        }
+
+        /** A bucket that trickles has failed, although none of its own time limits has ended. */
+        private Future<Optional<Octets>> awaitNext() {
+            Optional<Future<Optional<Octets>>> ended =
+                    race.next(Duration.ofNanos(end - System.nanoTime()));
+            if (ended.isEmpty()) {
+                Source source = running.firstEntry().getValue();
+                source.failed(
+                        extent,
+                        new BucketException(
+                                source.bucket, BucketFault.AWAY, "it sends too slowly"));
+                throw unavailable();
+            }
+            return ended.get();
+        }
+
+        @Override
+        public void close() {
+            race.close();
+            free.release(taken);
+        }
     }
 
     /** Gives the buckets their turns again if they have passed their check. */
     void afterCheck() {
         if (watch.isSound()) {
-            sources.forEach(it -> it.failures.set(0));
+            sources.forEach(Source::forgive);
         }
     }
 
@@ -131,12 +229,38 @@ final class BucketReads {
         private final AtomicInteger failures = new AtomicInteger();
         private final Semaphore trial = new Semaphore(1);
 
+        /** Reads in a row in which the other bucket was asked later, and has answered first. */
+        private final AtomicInteger lostRaces = new AtomicInteger();
+
         Source(Bucket bucket) {
             this.bucket = bucket;
         }
 
         boolean isFailing() {
             return failures.get() >= ObjectLimits.FAILED_READS;
+        }
+
+        boolean isSlow() {
+            return lostRaces.get() >= ObjectLimits.FAILED_READS;
+        }
+
+        void count(boolean wasFirst) {
+            if (wasFirst) {
+                lostRaces.set(0);
+            } else if (lostRaces.incrementAndGet() >= ObjectLimits.FAILED_READS) {
+                watch.readSlowly(bucket);
+            }
+        }
+
+        /** One more lost race makes a slow bucket the last again. */
+        void forgive() {
+            failures.set(0);
+            lostRaces.updateAndGet(it -> Math.min(it, ObjectLimits.FAILED_READS - 1));
+        }
+
+        void failed(Extent extent, BucketException cause) {
+            failures.updateAndGet(it -> Math.min(it + 1, ObjectLimits.FAILED_READS));
+            watch.readFailed(bucket, extent.object(), extent.start(), cause);
         }
 
         Optional<Octets> read(Extent extent) {
@@ -163,9 +287,8 @@ final class BucketReads {
                 failures.set(0);
                 return found;
             } catch (BucketException e) {
-                failures.updateAndGet(it -> Math.min(it + 1, ObjectLimits.FAILED_READS));
                 if (!Thread.currentThread().isInterrupted()) {
-                    watch.readFailed(bucket, extent.object(), extent.start(), e);
+                    failed(extent, e);
                 }
                 throw e;
             }

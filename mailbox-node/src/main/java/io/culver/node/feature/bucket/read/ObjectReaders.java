@@ -6,6 +6,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
+
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
@@ -30,7 +31,7 @@ public final class ObjectReaders {
         Executor threads = environment.threads();
         long octets =
                 Math.max(LEAST_OCTETS, Runtime.getRuntime().maxMemory() / ObjectLimits.HEAP_SHARE);
-        reads = new BucketReads(environment.buckets(), environment.watch(), octets);
+        reads = new BucketReads(environment.buckets(), environment.watch(), octets, threads);
         labels = new KnownLabels(environment, octets / 2);
         ranges = new Ranges(reads, threads, environment.clock(), octets);
         var ahead =

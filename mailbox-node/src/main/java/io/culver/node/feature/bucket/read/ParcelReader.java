@@ -10,6 +10,7 @@ import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.node.feature.bucket.domain.Label;
 import io.culver.node.feature.bucket.domain.PackedMessage;
 import io.culver.storage.codec.SealingKey;
+
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -69,8 +70,10 @@ final class ParcelReader {
             }
             Optional<SealingKey> key =
                     attempt == 0 ? labels.key(account) : labels.freshKey(account);
+            // Later attempts name their bucket: mail counts as lost only after each was read.
+            int bucket = attempt == 0 ? BucketReads.FASTEST : attempt / 2;
             Map<Extent, Ranges.Range> covering =
-                    ranges.cover(rest.stream().map(Chunk::extent).toList(), attempt / 2);
+                    ranges.cover(rest.stream().map(Chunk::extent).toList(), bucket);
             if (attempt == 0 && rest.getFirst().index() != PackedMessage.META) {
                 ahead.follow(account, rest);
             }

@@ -1,12 +1,14 @@
 package io.culver.node.feature.bucket.read;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.work.Step;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.storage.Parallel;
+
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,7 +83,7 @@ final class Ranges {
      * Returns a range that contains each extent. Begins to read those that are missing, with one
      * request for neighbours.
      *
-     * @param bucket the index of the one that is asked first
+     * @param bucket the one that is asked first, as {@link BucketReads#read} takes it
      */
     @CanIgnoreReturnValue
     Map<Extent, Range> cover(Collection<Extent> wanted, int bucket) {

@@ -1,6 +1,7 @@
 package io.culver.node.feature.bucket.read;
 
 import com.github.benmanes.caffeine.cache.Cache;
+
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
@@ -8,6 +9,7 @@ import io.culver.model.MailException;
 import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.node.feature.bucket.domain.Label;
 import io.culver.storage.Parallel;
+
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -70,7 +72,7 @@ final class ReadAhead {
             if (next % ObjectLimits.REQUEST_CHUNKS == 0
                     && next < chunk.location().message().chunks()
                     && reads.isIdle()) {
-                ranges.cover(List.of(chunk.location().around(next)), 0);
+                ranges.cover(List.of(chunk.location().around(next)), BucketReads.FASTEST);
             }
         }
         LongSummaryStatistics emails =
@@ -126,7 +128,7 @@ final class ReadAhead {
                 next.ifPresent(extents::add);
                 octets += next.map(Extent::length).orElse(0);
             }
-            ranges.cover(extents, 0);
+            ranges.cover(extents, BucketReads.FASTEST);
         } catch (MailException _) {
             // The download fails in the same way when it gets there.
         } finally {
