@@ -10,13 +10,18 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.AsciiString;
-import java.util.List;
-import java.util.Objects;
-import java.util.function.Supplier;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import javax.net.ssl.SSLException;
 
 /**
  * Begins each connection to a gRPC server with TLS, or without it if the caller does so and the
@@ -53,6 +58,18 @@ final class ServerNegotiator implements ProtocolNegotiator {
     public void close() {
         tls.close();
         plaintext.close();
+    }
+
+    /** A caller gives up if this process is paused. That says nothing about certificates. */
+    private static void logFailure(ChannelHandlerContext connection, Throwable failure) {
+        if (failure instanceof SSLException && !(failure instanceof SslHandshakeTimeoutException)) {
+            logRefusal(connection, text(failure));
+        } else {
+            log.atInfo()
+                    .addKeyValue("address", connection.channel().remoteAddress())
+                    .addKeyValue("reason", text(failure))
+                    .log("Connection of another process ended before TLS was set up");
+        }
     }
 
     private static void logRefusal(ChannelHandlerContext connection, String reason) {
@@ -97,7 +114,7 @@ final class ServerNegotiator implements ProtocolNegotiator {
                                 .handshakeFuture()
                                 .addListener(handshake -> {
                                     if (!handshake.isSuccess()) {
-                                        logRefusal(connection, text(handshake.cause()));
+                                        logFailure(connection, handshake.cause());
                                     }
                                 });
             } else if (acceptsPlaintext) {
