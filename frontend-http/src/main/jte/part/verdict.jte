@@ -1,4 +1,5 @@
 @import io.culver.http.console.frame.Visit
+@import io.culver.http.console.text.Words
 @import io.culver.node.admin.cluster.Health
 @param Visit v
 @param Health health
@@ -6,7 +7,13 @@
 !{var t = v.words();}
 !{var verdict = health.verdict();}
 <div class="alert ${verdict == Health.Verdict.OK ? "alert-success" : verdict == Health.Verdict.DOWN ? "alert-danger" : "alert-warning"}">
-    <div class="fw-semibold">${t.text("cluster.verdict", verdict)}</div>
+    <div class="fw-semibold">${t.text(health.standby() ? "cluster.standby-verdict" : "cluster.verdict", verdict)}</div>
+    @for(var it : health.symptoms())
+        <div>
+            ${t.say(Words.key("cluster.symptom", it.kind()), it.subject(), it.time(), it.by().orElse(""))}
+            @if(it.passedOver())${t.say("cluster.passed-over")}@endif
+        </div>
+    @endfor
     @for(var it : health.faults())
         <div>
             ${t.say("cluster.shortfall", it.part(), it.present(), it.expected())}

@@ -60,14 +60,16 @@ import io.culver.node.frame.walk.WalkTopic;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A mailbox node: the core, and the topics around it. ADR 0068 */
 public final class MailboxNode implements AutoCloseable {
@@ -129,7 +131,13 @@ public final class MailboxNode implements AutoCloseable {
                     topic(DialogueTopic.COMMANDS, it -> new DialogueTopic(it.core.dialogues())),
                     topic(
                             ClusterTopic.COMMANDS,
-                            it -> ClusterTopic.of(it.core, it.process, it.tasks, it.objects)),
+                            it ->
+                                    ClusterTopic.of(
+                                            it.core,
+                                            it.process,
+                                            it.tasks,
+                                            it.objects,
+                                            it.sites::servesNoUsers)),
                     topic(FiguresTopic.COMMANDS, it -> it.figures),
                     topic(Commands.none(), it -> LastBackupTopic.of(it.core)),
                     topic(Commands.none(), it -> SpamTopic.of(it.core, it.settings.spamFilter())),

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.protobuf.Descriptors.FileDescriptor;
+
 import io.culver.proto.mailbox.v1.AccountParts;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
 import io.culver.proto.mailbox.v1.AddToGroupRequest;
@@ -21,6 +22,7 @@ import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.ListSessionsRequest;
 import io.culver.proto.mailbox.v1.NodeWeight;
 import io.culver.proto.mailbox.v1.PastLogins;
+import io.culver.proto.mailbox.v1.ProbeRequest;
 import io.culver.proto.mailbox.v1.RememberRequest;
 import io.culver.proto.mailbox.v1.RunJobRequest;
 import io.culver.proto.mailbox.v1.RunRequest;
@@ -39,6 +41,11 @@ import io.culver.proto.storage.v1.LoginsProto;
 import io.culver.proto.storage.v1.ParcelProto;
 import io.culver.proto.storage.v1.ReceiversProto;
 import io.culver.proto.storage.v1.SortKeysProto;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,9 +53,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Nodes of different versions understand each other. {@code contract.txt} records what released
@@ -61,6 +65,7 @@ class ContractTest {
     static final List<FileDescriptor> FILES =
             List.of(
                     ModelProto.getDescriptor(),
+                    ProbeRequest.getDescriptor().getFile(),
                     AddAccountRequest.getDescriptor().getFile(),
                     AccountParts.getDescriptor().getFile(),
                     BeginAttemptRequest.getDescriptor().getFile(),

@@ -1,6 +1,7 @@
 package io.culver.mailbox.grpc;
 
 import com.datastax.oss.driver.api.core.metadata.Node;
+
 import io.culver.accounts.grpc.GrpcThrottlePeers;
 import io.culver.accounts.throttle.ThrottlePeers;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -23,7 +24,9 @@ import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.routing.Nodes;
 import io.culver.storage.Parallel;
 import io.grpc.StatusRuntimeException;
+
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,7 +42,11 @@ public final class PeerNodes implements Peers {
     private final Predicate<String> isThisNode;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final PeerSweepers sweepers;
+    private final Executor threads;
     private volatile Set<String> ownNames = Set.of();
+
+    /** The ready nodes that some process cannot reach, or passes over. */
+    private volatile Set<String> avoided = Set.of();
 
     /**
      * Finds out which node names belong to this node, whenever the set of ready nodes changes.
@@ -51,6 +58,7 @@ public final class PeerNodes implements Peers {
     public PeerNodes(Nodes nodes, Predicate<String> isThisNode, Executor threads) {
         this.nodes = nodes;
         this.isThisNode = isThisNode;
+        this.threads = threads;
         sweepers = new PeerSweepers(nodes::at, nodes.ring()::nodeOf);
         nodes.ring().listen(sweepers::forgetAnswers);
         nodes.ring().listen(() -> Parallel.detach("serves no call", threads, this::findSelf));
@@ -59,6 +67,25 @@ public final class PeerNodes implements Peers {
     private synchronized void findSelf() {
         ownNames = nodes.ring().ready().stream().filter(isThisNode).collect(Collectors.toSet());
         listeners.forEach(Runnable::run);
+    }
+
+    /** Whether this is known to be a name of this node. Does not block. */
+    public boolean isOwn(String name) {
+        return ownNames.contains(name);
+    }
+
+    /**
+     * Notes the nodes that some process avoids. It watches their accounts at other nodes, which
+     * must hear of all changes, also of those of the last seconds.
+     */
+    public void avoid(Set<String> now) {
+        Set<String> ready =
+                now.stream().filter(nodes.ring().ready()::contains).collect(Collectors.toSet());
+        boolean hasMore = !avoided.containsAll(ready);
+        avoided = ready;
+        if (hasMore) {
+            Parallel.detach("serves no call", threads, () -> listeners.forEach(Runnable::run));
+        }
     }
 
     /** The name by which callers know this node; empty until it has reached itself. May block. */
@@ -136,13 +163,19 @@ public final class PeerNodes implements Peers {
 
     @Override
     public boolean mayBeWatchedElsewhere(AccountId account) {
-        return !ownNames.containsAll(nodes.ring().routes().possibleNodesOf(account));
+        return !ownNames.containsAll(nodes.ring().routes().possibleNodesOf(account, avoided));
     }
 
     @Override
     public void announce(AccountId account, ModSeq seq) {
         List<MailException> failures = new ArrayList<>();
-        for (String node : nodes.ring().routes().possibleNodesOf(account)) {
+        // Avoided nodes last, as they may be slow.
+        Set<String> last = avoided;
+        List<String> watching =
+                nodes.ring().routes().possibleNodesOf(account, last).stream()
+                        .sorted(Comparator.comparing(last::contains))
+                        .toList();
+        for (String node : watching) {
             try {
                 if (!ownNames.contains(node)) {
                     announce(node, account, seq);

@@ -1,6 +1,7 @@
 package io.culver.mailbox.grpc;
 
 import com.google.protobuf.ByteString;
+
 import io.culver.mailbox.domain.TextMatches;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -11,6 +12,7 @@ import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Version;
+import io.culver.model.probe.SecondRequests;
 import io.culver.proto.CriteriaCodec;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
@@ -30,6 +32,9 @@ import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
+
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Clock;
@@ -38,14 +43,18 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.roaringbitmap.longlong.Roaring64NavigableMap;
+import java.util.function.Supplier;
 
 /** The client of the search service. */
 public final class SearchServiceClient implements TextSearch {
     private final Nodes search;
     private final BooleanSupplier isSettling;
+
+    /** Absent for a service in this process: if that is late, so is any other source. */
+    private final Optional<SecondRequests> budget;
 
     /**
      * Routes each call to the node that has the account's index.
@@ -53,15 +62,17 @@ public final class SearchServiceClient implements TextSearch {
      * @param search must accept responses of {@link TextSearchLimits#SEARCH_ANSWER} octets
      */
     public SearchServiceClient(Nodes search) {
-        this(search, () -> false);
+        this(search, () -> false, Optional.empty());
     }
 
     /** The same for nodes that may have names, and that stand in for each other. */
     public SearchServiceClient(NamedNodes search) {
-        this(search.nodes(), search::isSettling);
+        this(search.nodes(), search::isSettling, Optional.of(new SecondRequests()));
     }
 
-    private SearchServiceClient(Nodes search, BooleanSupplier isSettling) {
+    private SearchServiceClient(
+            Nodes search, BooleanSupplier isSettling, Optional<SecondRequests> budget) {
+        this.budget = budget;
         this.search = search;
         this.isSettling = isSettling;
     }
@@ -100,6 +111,16 @@ public final class SearchServiceClient implements TextSearch {
     @Override
     public Answer query(
             AccountId account, List<SearchCriteria> criteria, ModSeq minSeq, Duration patience) {
+        return query(account, criteria, minSeq, patience, Optional::empty);
+    }
+
+    @Override
+    public Answer query(
+            AccountId account,
+            List<SearchCriteria> criteria,
+            ModSeq minSeq,
+            Duration patience,
+            Supplier<Optional<Answer>> scan) {
         var request =
                 QueryRequest.newBuilder()
                         .setAccountId(IdCodec.encode(account))
@@ -111,14 +132,30 @@ public final class SearchServiceClient implements TextSearch {
                 patience.isZero()
                         ? TextSearchLimits.SEARCH_NODE_WAIT
                         : TextSearchLimits.SEARCH_NODE_WAIT_SHORT;
-        QueryResponse response = Step.elsewhere(() -> ask(account, request, wait));
-        boolean isBehind = response.getIndexedSeq() < minSeq.value();
-        if (response.getEmailIdsCount() != criteria.size() || (isBehind && patience.isZero())) {
+        Supplier<Answer> own = () -> decode(request, ask(account, request, wait));
+        if (budget.isEmpty()) {
+            return Step.elsewhere(own);
+        }
+        Callable<Answer> other =
+                () ->
+                        decode(
+                                request,
+                                within(search.secondOf(account), timeLeft()).queryCopy(request));
+        return new HedgedQuery(
+                        Context.current().wrap(own::get), scan, Context.current().wrap(other))
+                .run(budget.get(), patience);
+    }
+
+    private static Answer decode(QueryRequest request, QueryResponse response) {
+        int criteria = request.getCriteriaCount();
+        boolean isBehind = response.getIndexedSeq() < request.getMinSeq();
+        if (response.getEmailIdsCount() != criteria
+                || (isBehind && request.getPatienceMillis() == 0)) {
             throw new IllegalStateException(
                     "the search service's response does not match the request");
         }
-        List<TextMatches> matches = new ArrayList<>(criteria.size());
-        for (int i = 0; i < criteria.size(); i++) {
+        List<TextMatches> matches = new ArrayList<>(criteria);
+        for (int i = 0; i < criteria; i++) {
             List<Float> scores =
                     i < response.getScoresCount()
                             ? response.getScores(i).getScoresList()
@@ -165,9 +202,14 @@ public final class SearchServiceClient implements TextSearch {
                 .anyMatch(SearchCriteria.Fuzzy.class::isInstance);
     }
 
-    /** Waits for a node if there is none. All queries of a search share its caller's time. */
+    /** Waits for a node if there is none. */
     private SearchGrpc.SearchBlockingStub ready(AccountId account, Duration wait) {
         search.ring().awaitReady(wait);
+        return within(search.of(account), timeLeft());
+    }
+
+    /** All queries of a search share its caller's time. */
+    private static Duration timeLeft() {
         Deadline caller = Context.current().getDeadline();
         Duration left = TextSearchLimits.SEARCH_TIMEOUT;
         if (caller != null) {
@@ -177,7 +219,7 @@ public final class SearchServiceClient implements TextSearch {
                             Collections.min(
                                     List.of(TextSearchLimits.SEARCH_MARGIN, left.dividedBy(2))));
         }
-        return within(account, Collections.min(List.of(left, TextSearchLimits.SEARCH_TIMEOUT)));
+        return Collections.min(List.of(left, TextSearchLimits.SEARCH_TIMEOUT));
     }
 
     private static Roaring64NavigableMap bitmap(ByteString portable) {
@@ -199,7 +241,7 @@ public final class SearchServiceClient implements TextSearch {
                         .setIsStandingIn(isSettling.getAsBoolean())
                         .build();
         try {
-            within(account, MailboxLimits.NOTICE_TIMEOUT).advance(notice);
+            within(search.of(account), MailboxLimits.NOTICE_TIMEOUT).advance(notice);
         } catch (StatusRuntimeException e) {
             throw GrpcErrors.fromRead(e);
         }
@@ -230,8 +272,8 @@ public final class SearchServiceClient implements TextSearch {
         });
     }
 
-    private SearchGrpc.SearchBlockingStub within(AccountId account, Duration timeout) {
-        return SearchGrpc.newBlockingStub(search.of(account))
+    private static SearchGrpc.SearchBlockingStub within(Channel node, Duration timeout) {
+        return SearchGrpc.newBlockingStub(node)
                 .withMaxInboundMessageSize(Math.toIntExact(TextSearchLimits.SEARCH_ANSWER.octets()))
                 .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }

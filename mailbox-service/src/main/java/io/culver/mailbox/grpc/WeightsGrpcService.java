@@ -37,6 +37,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -80,7 +81,7 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
         }
     }
 
-    /** Needs no flow control: a node sends about 200 small messages in its life. */
+    /** Needs no flow control: a node sends about 100 small messages when it joins or stops. */
     private record Follower(StreamObserver<NodeWeight> responses, Ring ring)
             implements OwnWeight.Follower {
         @Override
@@ -88,7 +89,8 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
             responses.onNext(
                     NodeWeight.newBuilder()
                             .setPercent(weight.percent())
-                            .setLeaving(weight.isLeaving())
+                            .setLeaving(weight.isLeaving() || weight.isPassedOver())
+                            .setWithdrawn(weight.isPassedOver())
                             .addAllTooOld(ring.tooOld())
                             .build());
         }

@@ -3,6 +3,10 @@ package io.culver.mailbox.handover;
 import io.culver.mailbox.handover.OtherNodes.Offer;
 import io.culver.proto.routing.Routes;
 import io.culver.proto.routing.Weight;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -12,8 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Raises this node's weight when it joins, and lowers it when it stops. Before each step, the
@@ -99,7 +101,7 @@ public final class Handover {
 
     /** Nodes that all join would only pass accounts back and forth. */
     private boolean hasReasonToRiseSlowly() {
-        return !weight.current().isLeaving()
+        return weight.current().isJoining()
                 && !others().values().stream().allMatch(Weight::isJoining);
     }
 
@@ -180,9 +182,11 @@ public final class Handover {
                 .ifPresent(moving -> nodes.preload(moving, end));
     }
 
+    /** Without those that are passed over: nobody must wait for them. */
     private Map<String, Weight> others() {
         Map<String, Weight> others = new HashMap<>(nodes.routes().weights());
         nodes.ownName().ifPresent(others::remove);
+        others.values().removeIf(Weight::isPassedOver);
         return others;
     }
 

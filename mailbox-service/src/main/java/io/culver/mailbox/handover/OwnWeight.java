@@ -1,6 +1,7 @@
 package io.culver.mailbox.handover;
 
 import io.culver.proto.routing.Weight;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -41,17 +42,32 @@ public final class OwnWeight implements AutoCloseable {
         followers.remove(follower);
     }
 
-    /** Once the node is leaving, its weight no longer rises. */
+    /** Once the node is leaving, or while it is withdrawn, its weight does not rise. */
     synchronized void set(Weight next) {
-        if (next.isLeaving() || !weight.isLeaving()) {
-            weight = next;
-            followers.forEach(it -> it.changed(next));
+        if (next.isLeaving() || !(weight.isLeaving() || weight.isPassedOver())) {
+            send(next);
         }
+    }
+
+    /** Gives up the weight, until {@link #resume}. A node that is leaving does so anyway. */
+    synchronized void withdraw() {
+        set(Weight.PASSED_OVER);
+    }
+
+    synchronized void resume(Weight first) {
+        if (weight.isPassedOver()) {
+            send(first);
+        }
+    }
+
+    private void send(Weight next) {
+        weight = next;
+        followers.forEach(it -> it.changed(next));
     }
 
     /** Sends the present weight again, with whatever followers add to it. */
     public synchronized void repeat() {
-        set(weight);
+        send(weight);
     }
 
     /** Marks the node as leaving, and returns its weight. */

@@ -9,8 +9,11 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
+
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Takes no answer from the index of a life that was given up. A search node compares an index with
@@ -20,7 +23,17 @@ record SameLifeSearch(TextSearch index, AccountOwners owners) implements TextSea
     @Override
     public Answer query(
             AccountId account, List<SearchCriteria> criteria, ModSeq minSeq, Duration patience) {
-        Answer answer = index.query(account, criteria, minSeq, patience);
+        return query(account, criteria, minSeq, patience, Optional::empty);
+    }
+
+    @Override
+    public Answer query(
+            AccountId account,
+            List<SearchCriteria> criteria,
+            ModSeq minSeq,
+            Duration patience,
+            Supplier<Optional<Answer>> scan) {
+        Answer answer = index.query(account, criteria, minSeq, patience, scan);
         if (isInLog(account, answer.upTo())) {
             return answer;
         }

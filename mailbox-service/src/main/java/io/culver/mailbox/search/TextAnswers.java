@@ -10,11 +10,14 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
+
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.roaringbitmap.longlong.Roaring64NavigableMap;
+import java.util.Optional;
 
 /**
  * Matches criteria about text. The search index answers them. Messages that it does not include yet
@@ -78,7 +81,7 @@ public final class TextAnswers {
      * the index            a scan of what it lacks       result
      * is up to date        -                             its answer
      * lags or is down      is impossible or too large    wait for the index
-     * is down              is possible                   scan all candidates
+     * is down or late      is possible                   scan all candidates
      * lags                 is shorter than the wait      its answer and the scan
      * lags                 is longer than the wait       ask again, and wait that long
      * </pre>
@@ -92,7 +95,13 @@ public final class TextAnswers {
         while (true) {
             TextSearch.Answer answer;
             try {
-                answer = index.query(account, texts, minSeq, patience);
+                answer =
+                        index.query(
+                                account,
+                                texts,
+                                minSeq,
+                                patience,
+                                () -> scanned(account, texts, candidates, minSeq));
             } catch (MailException refusal) {
                 requireUnavailable(refusal);
                 return scan.canScan(texts, candidates.count())
@@ -115,6 +124,21 @@ public final class TextAnswers {
                 return joined(account, texts, answer.matches(), rest, minSeq);
             }
             patience = scanTime;
+        }
+    }
+
+    /** The answer by a scan of all candidates; empty if that is impossible or too expensive. */
+    private Optional<TextSearch.Answer> scanned(
+            AccountId account, List<SearchCriteria> texts, Candidates candidates, ModSeq minSeq) {
+        if (!scan.canScan(texts, candidates.count())) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    new TextSearch.Answer(scan.scan(account, texts, candidates.emails()), minSeq));
+        } catch (MailException refusal) {
+            requireUnavailable(refusal);
+            return Optional.empty();
         }
     }
 

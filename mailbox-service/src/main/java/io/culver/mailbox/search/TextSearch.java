@@ -4,8 +4,11 @@ import io.culver.mailbox.domain.TextMatches;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
+
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The search service as the mailbox service uses it: it matches criteria about text. */
 public interface TextSearch {
@@ -19,6 +22,20 @@ public interface TextSearch {
      */
     Answer query(
             AccountId account, List<SearchCriteria> criteria, ModSeq minSeq, Duration patience);
+
+    /**
+     * The same. If the service is late, the answer may come from another source.
+     *
+     * @param scan answers without the service; empty if it cannot. Runs on the calling thread.
+     */
+    default Answer query(
+            AccountId account,
+            List<SearchCriteria> criteria,
+            ModSeq minSeq,
+            Duration patience,
+            Supplier<Optional<Answer>> scan) {
+        return query(account, criteria, minSeq, patience);
+    }
 
     /** A search that finds nothing, and waits for the index as any other. */
     SearchCriteria NOTHING = new SearchCriteria.Header("Message-ID", "<moving@culver.invalid>");

@@ -12,6 +12,12 @@ public final class CallLimits {
      */
     public static final Duration STREAM = Duration.ofHours(1);
 
+    /**
+     * How long a stream waits for its next response: longer than a search, or a read from both
+     * buckets. The time that its consumer takes does not count.
+     */
+    static final Duration SILENCE = Duration.ofSeconds(40);
+
     /** The largest gRPC message, in octets. The longest list of mailboxes must fit. */
     public static final int MESSAGE = 32 * 1024 * 1024;
 

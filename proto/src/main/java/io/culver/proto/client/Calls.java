@@ -2,6 +2,7 @@ package io.culver.proto.client;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.Message;
+
 import io.culver.model.Attempt;
 import io.culver.model.MailException;
 import io.culver.model.OpId;
@@ -14,7 +15,12 @@ import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractBlockingStub;
 import io.grpc.stub.BlockingClientCall;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -83,21 +89,35 @@ public final class Calls {
      *     blocking V2 stub: what arrives is then handled by this thread, not by one of gRPC's.
      */
     public <T> void stream(Supplier<BlockingClientCall<?, T>> call, Consumer<T> consumer) {
+        stream(call, consumer, CallLimits.SILENCE);
+    }
+
+    <T> void stream(
+            Supplier<BlockingClientCall<?, T>> call, Consumer<T> consumer, Duration silence) {
         Retries retries = retries();
         while (true) {
             try (Context.CancellableContext context = Context.current().withCancellation()) {
                 BlockingClientCall<?, T> responses = callIn(context, call);
-                for (T next = responses.read(); next != null; next = responses.read()) {
+                for (T next = read(responses, silence);
+                        next != null;
+                        next = read(responses, silence)) {
                     consumer.accept(next);
                     retries.reset();
                 }
                 return;
             } catch (StatusException failure) {
                 retries.afterRead(GrpcErrors.unchecked(failure));
+            } catch (TimeoutException _) {
+                retries.afterSilence();
             } catch (InterruptedException stopped) {
                 throw MailException.interrupted();
             }
         }
+    }
+
+    private static <T> @Nullable T read(BlockingClientCall<?, T> responses, Duration most)
+            throws StatusException, TimeoutException, InterruptedException {
+        return responses.read(most.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private static <T> T callIn(Context context, Supplier<T> call) {

@@ -4,6 +4,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.proto.GrpcErrors;
 import io.grpc.StatusRuntimeException;
+
 import java.time.Duration;
 
 /**
@@ -16,6 +17,7 @@ final class Retries {
     private long since = System.nanoTime();
     private int attempts = 1;
     private boolean mayBeDone;
+    private boolean wasSilent;
 
     /** The retries of one call. */
     Retries(Backoff backoff) {
@@ -26,6 +28,20 @@ final class Retries {
     void reset() {
         attempts = 1;
         since = System.nanoTime();
+        wasSilent = false;
+    }
+
+    /**
+     * After a stream has made no progress: returns once, as a node that hangs is passed over by
+     * now. Then throws UNAVAILABLE.
+     */
+    void afterSilence() {
+        if (wasSilent || !backoff.trySpend()) {
+            throw new MailException(MailError.UNAVAILABLE, "the service does not answer");
+        }
+        reset();
+        wasSilent = true;
+        backoff.countRetry();
     }
 
     /**

@@ -6,10 +6,16 @@ import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,9 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Routes accounts by the names that nodes report, so that a node gets the same accounts again when
@@ -43,6 +46,9 @@ public final class NamedNodes implements ClientInterceptor {
 
     /** The ring's names of the nodes, by their own names. Empty if no node has one. */
     private volatile Map<String, String> addresses = Map.of();
+
+    /** The ring's names of the nodes that get no accounts, as they are slow. */
+    private volatile Set<String> passedOver = Set.of();
 
     private volatile Instant changed = Instant.MIN;
 
@@ -70,6 +76,7 @@ public final class NamedNodes implements ClientInterceptor {
             Nodes nodes, Function<Channel, String> requestName, InstantSource clock) {
         var named = new NamedNodes(nodes, requestName, clock);
         nodes.ring().listen(named::followRing);
+        nodes.ring().listenToWeights(named::followRing);
         named.followRing();
         return named;
     }
@@ -85,16 +92,19 @@ public final class NamedNodes implements ClientInterceptor {
     }
 
     /**
-     * Whether nodes have names, and one came or left in the last minutes. Then an account may be at
-     * a node that only stands in for another one.
+     * Whether a node is passed over, or nodes have names and one came or left in the last minutes.
+     * Then an account may be at a node that only stands in for another one.
      */
     public boolean isSettling() {
-        return hasSeenNames && clock.instant().isBefore(changed.plus(SETTLING));
+        return !passedOver.isEmpty()
+                || (hasSeenNames && clock.instant().isBefore(changed.plus(SETTLING)));
     }
 
     private synchronized void followRing() {
         Set<String> now = nodes.ring().ready();
-        if (ready.keySet().retainAll(now)) {
+        Set<String> before = passedOver;
+        passedOver = nodes.ring().routes().passedOver();
+        if (ready.keySet().retainAll(now) || !before.equals(passedOver)) {
             publish();
         }
         for (String address : now) {
@@ -143,7 +153,7 @@ public final class NamedNodes implements ClientInterceptor {
         boolean hasNames = false;
         for (var entry : ready.entrySet()) {
             String name = entry.getValue().name;
-            if (name != null) {
+            if (name != null && !passedOver.contains(entry.getKey())) {
                 // All processes choose the same one of two nodes with one name.
                 found.merge(name, entry.getKey(), (a, b) -> a.compareTo(b) < 0 ? a : b);
                 hasNames |= !name.equals(entry.getKey());
@@ -160,10 +170,15 @@ public final class NamedNodes implements ClientInterceptor {
     public <Q, R> ClientCall<Q, R> interceptCall(
             MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
         Map<String, String> known = addresses;
-        Optional<String> address =
-                Optional.ofNullable(options.getOption(Nodes.KEY))
-                        .flatMap(key -> Ring.nodeAmong(known.keySet(), key))
-                        .map(known::get);
+        String key = options.getOption(Nodes.KEY);
+        Optional<String> name =
+                key == null ? Optional.empty() : Ring.nodeAmong(known.keySet(), key);
+        if (key != null && name.isPresent() && options.getOption(Nodes.SECOND)) {
+            Set<String> others = new HashSet<>(known.keySet());
+            others.remove(name.get());
+            name = Ring.nodeAmong(others, key);
+        }
+        Optional<String> address = name.map(known::get);
         address.ifPresent(_ -> nodes.ring().count(false));
         return next.newCall(
                 method, address.map(it -> options.withOption(Nodes.NODE, it)).orElse(options));

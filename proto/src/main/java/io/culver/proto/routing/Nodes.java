@@ -9,6 +9,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.MethodDescriptor;
 import io.grpc.NameResolver;
+
 import java.util.Set;
 
 /**
@@ -20,6 +21,10 @@ public final class Nodes {
 
     /** The name of the only node that may receive a call. */
     static final CallOptions.Key<String> NODE = CallOptions.Key.create("culver-route-node");
+
+    /** Whether a call goes to the second node in the rank of its key. */
+    static final CallOptions.Key<Boolean> SECOND =
+            CallOptions.Key.createWithDefault("culver-route-second", false);
 
     /** The ring that a channel's balancer keeps up to date. */
     static final NameResolver.Args.Key<Ring> RING = NameResolver.Args.Key.create("culver-ring");
@@ -75,9 +80,16 @@ public final class Nodes {
         return ClientInterceptors.intercept(ofKey(key(account)), SentFacts.about(account));
     }
 
+    /**
+     * The node that would have an account without its own. Calls fail immediately if there is none.
+     */
+    public Channel secondOf(AccountId account) {
+        return ClientInterceptors.intercept(of(account), new Routing<>(SECOND, true));
+    }
+
     /** The node of another key, for calls whose account is not known yet. */
     public Channel ofKey(String key) {
-        return ClientInterceptors.intercept(any(), new Routing(KEY, key));
+        return ClientInterceptors.intercept(any(), new Routing<>(KEY, key));
     }
 
     /**
@@ -85,7 +97,7 @@ public final class Nodes {
      * sessions: they send no log context.
      */
     public Channel at(String node) {
-        return ClientInterceptors.intercept(channel, new Routing(NODE, node));
+        return ClientInterceptors.intercept(channel, new Routing<>(NODE, node));
     }
 
     /** These nodes, with an interceptor that sees how each call is routed. */
@@ -102,7 +114,7 @@ public final class Nodes {
     }
 
     /** Sets an option of each call. */
-    private record Routing(CallOptions.Key<String> option, String value)
+    private record Routing<T>(CallOptions.Key<T> option, T value)
             implements io.grpc.ClientInterceptor {
         @Override
         public <Q, R> ClientCall<Q, R> interceptCall(

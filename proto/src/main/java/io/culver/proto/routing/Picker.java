@@ -1,14 +1,17 @@
 package io.culver.proto.routing;
 
+import io.culver.model.probe.Slowness;
 import io.culver.proto.routing.RendezvousBalancer.Candidate;
 import io.grpc.ConnectivityState;
 import io.grpc.LoadBalancer.PickResult;
 import io.grpc.LoadBalancer.PickSubchannelArgs;
 import io.grpc.LoadBalancer.SubchannelPicker;
 import io.grpc.Status;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
@@ -59,7 +62,16 @@ final class Picker extends SubchannelPicker {
                     : PickResult.withNoResult();
         }
         String key = args.getCallOptions().getOption(Nodes.KEY);
-        return PickResult.withSubchannel((key == null ? next() : first(key)).subchannel());
+        if (key == null) {
+            return PickResult.withSubchannel(next().subchannel());
+        }
+        long keyHash = Rendezvous.hash(key);
+        if (args.getCallOptions().getOption(Nodes.SECOND)) {
+            return at(second(keyHash).orElse(""));
+        }
+        Candidate chosen = first(keyHash);
+        return PickResult.withSubchannel(
+                chosen.subchannel(), ring.refused().tracer(keyHash, chosen.name()));
     }
 
     /** A call for one node fails instead of waiting until that node is ready. */
@@ -78,15 +90,32 @@ final class Picker extends SubchannelPicker {
         return Weight.FULL.equals(routes.weights().get(next.name())) ? next : owner(now);
     }
 
-    private Candidate first(String key) {
-        long keyHash = Rendezvous.hash(key);
+    private Candidate first(long keyHash) {
         Candidate chosen = owner(keyHash);
+        if (ring.refused().has(keyHash, chosen.name())) {
+            Optional<String> other = second(keyHash).filter(this::hasSoundStore);
+            if (other.isPresent()) {
+                ring.count(true);
+                return other.map(ready::get).orElseThrow();
+            }
+        }
         boolean isDetour = false;
         for (Candidate it : missing) {
             isDetour |= isBefore(it, chosen, keyHash);
         }
         ring.count(isDetour);
         return chosen;
+    }
+
+    /** If the store is slow for all, a second node would only add the load of the account. */
+    private boolean hasSoundStore(String node) {
+        NodeCondition condition = ring.conditions().get(node);
+        return condition != null && Slowness.isSound(condition.storeDelay());
+    }
+
+    private Optional<String> second(long keyHash) {
+        return routes.nodeOf(keyHash, Set.of(owner(keyHash).name()))
+                .filter(it -> !routes.passedOver().contains(it));
     }
 
     private Candidate owner(long keyHash) {

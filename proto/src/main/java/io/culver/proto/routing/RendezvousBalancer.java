@@ -6,13 +6,23 @@ import static io.grpc.ConnectivityState.READY;
 import static io.grpc.ConnectivityState.SHUTDOWN;
 import static io.grpc.ConnectivityState.TRANSIENT_FAILURE;
 
+import io.culver.model.probe.Slowness;
+import io.culver.proto.mailbox.v1.ProbeRequest;
 import io.grpc.ConnectivityState;
 import io.grpc.ConnectivityStateInfo;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.LoadBalancer;
 import io.grpc.Status;
+import io.grpc.SynchronizationContext.ScheduledHandle;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.net.InetSocketAddress;
+import java.time.InstantSource;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +30,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a connection to each node. A {@link Picker} routes the calls; everything else runs in the
@@ -34,6 +41,8 @@ final class RendezvousBalancer extends LoadBalancer {
     private final Helper helper;
     private final Ring ring;
     private final Map<String, Node> nodes = new LinkedHashMap<>();
+    private final SickNodes sick = new SickNodes();
+    private @Nullable ScheduledHandle ticks;
     private Status lastFailure = Status.UNAVAILABLE.withDescription("no node is known yet");
 
     RendezvousBalancer(Helper helper) {
@@ -63,20 +72,27 @@ final class RendezvousBalancer extends LoadBalancer {
         /** Null unless the node is connected and its weight is followed. */
         private @Nullable WeightStream weights;
 
+        /** Null unless the node is ready. */
+        private @Nullable ProbeStream probes;
+
         Node(String name, Subchannel subchannel) {
             this.name = name;
             this.subchannel = subchannel;
         }
 
-        /** Kubernetes takes a pod out of DNS as soon as it begins to stop. */
+        /** Kubernetes takes a pod out of DNS as soon as it begins to stop, or loses its store. */
         boolean isWanted() {
-            return isNamed || (state == READY && weight.isLeaving());
+            return isNamed || (state == READY && (weight.isLeaving() || weight.isPassedOver()));
         }
 
         void stopFollowing() {
             if (weights != null) {
                 weights.close();
                 weights = null;
+            }
+            if (probes != null) {
+                probes.close();
+                probes = null;
             }
         }
 
@@ -105,7 +121,56 @@ final class RendezvousBalancer extends LoadBalancer {
             }
         });
         publish();
+        if (ticks == null) {
+            ticks =
+                    helper.getSynchronizationContext()
+                            .scheduleWithFixedDelay(
+                                    this::tick,
+                                    Slowness.TICK,
+                                    Slowness.TICK,
+                                    helper.getScheduledExecutorService());
+        }
         return Status.OK;
+    }
+
+    /** Judges the probes so far, and sends the next ones. */
+    private void tick() {
+        Map<String, NodeCondition> conditions = new HashMap<>();
+        for (Node node : nodes.values()) {
+            if (node.probes != null) {
+                conditions.put(node.name, node.probes.condition());
+            }
+        }
+        sick.tick(conditions, nodes.keySet());
+        if (!weights().equals(ring.routes().weights())) {
+            publish();
+        }
+        ring.probed(conditions);
+        ProbeRequest.Builder request = probeRequest(conditions.values());
+        Set<String> passedOver = ring.routes().passedOver();
+        for (Node node : nodes.values()) {
+            if (node.probes != null) {
+                node.probes.send(request, passedOver.contains(node.name));
+            }
+        }
+    }
+
+    private ProbeRequest.Builder probeRequest(Collection<NodeCondition> conditions) {
+        long leastDelay =
+                conditions.stream().mapToLong(it -> it.delay().toMillis()).min().orElse(0);
+        return ProbeRequest.newBuilder()
+                .setCaller(ring.introduction().map(it -> it.role() + " " + it.name()).orElse(""))
+                .setTimeMillis(ring.clock().map(InstantSource::millis).orElse(0L))
+                .addAllAvoidedNodes(names(it -> it.state != READY))
+                .addAllAvoidedNodes(ring.routes().passedOver())
+                .setLeastDelayMillis(Math.toIntExact(leastDelay));
+    }
+
+    private Map<String, Weight> weights() {
+        return sick.apply(
+                nodes.values().stream()
+                        .filter(it -> it.state == READY)
+                        .collect(Collectors.toMap(it -> it.name, it -> it.weight)));
     }
 
     /** The name that all processes use for the node: the listed one, otherwise its address. */
@@ -154,6 +219,9 @@ final class RendezvousBalancer extends LoadBalancer {
     /** Until a node has reported its weight, it gets calls only if no other node has any weight. */
     private void follow(Node node) {
         node.stopFollowing();
+        if (node.state == READY) {
+            node.probes = new ProbeStream(node.subchannel.asChannel(), ring.clock());
+        }
         if (node.state == READY && ring.isWeighted()) {
             node.weight = Weight.NONE;
             node.weights =
@@ -207,11 +275,7 @@ final class RendezvousBalancer extends LoadBalancer {
                 node.shutdown();
             }
         }
-        var routes =
-                new Routes(
-                        nodes.values().stream()
-                                .filter(it -> it.state == READY)
-                                .collect(Collectors.toMap(it -> it.name, it -> it.weight)));
+        var routes = new Routes(weights());
         List<Candidate> candidates =
                 nodes.values().stream()
                         .map(it ->
@@ -256,6 +320,9 @@ final class RendezvousBalancer extends LoadBalancer {
 
     @Override
     public void shutdown() {
+        if (ticks != null) {
+            ticks.cancel();
+        }
         nodes.values().forEach(Node::shutdown);
         nodes.clear();
         ring.changed(new Routes(Map.of()));

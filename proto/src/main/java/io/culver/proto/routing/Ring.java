@@ -2,7 +2,9 @@ package io.culver.proto.routing;
 
 import io.culver.model.AccountId;
 import io.culver.model.Release;
+
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +23,16 @@ public final class Ring {
     private final LongAdder detours = new LongAdder();
     private final List<Runnable> weightListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> tooOldListeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> probeListeners = new CopyOnWriteArrayList<>();
+    private final RefusedKeys refused = new RefusedKeys();
     private final LongAdder losses = new LongAdder();
     private final CountDownLatch firstAnswers = new CountDownLatch(1);
     private final boolean isWeighted;
     private volatile boolean usesTls;
     private volatile Routes routes;
     private volatile Set<String> known = Set.of();
+    private volatile Map<String, NodeCondition> conditions = Map.of();
+    private volatile Optional<InstantSource> clock = Optional.empty();
     private volatile List<String> tooOld = List.of();
     private volatile Optional<Introduction> introduction = Optional.empty();
 
@@ -44,6 +50,35 @@ public final class Ring {
     public void introduce(Introduction own, boolean overTls) {
         introduction = Optional.of(own);
         usesTls = overTls;
+    }
+
+    /** Lets probes carry the time of this clock, so that nodes can compare it with theirs. */
+    public void reportTime(InstantSource own) {
+        clock = Optional.of(own);
+    }
+
+    Optional<InstantSource> clock() {
+        return clock;
+    }
+
+    RefusedKeys refused() {
+        return refused;
+    }
+
+    /** The results of probing the ready nodes, as of the last tick. */
+    public Map<String, NodeCondition> conditions() {
+        return conditions;
+    }
+
+    void probed(Map<String, NodeCondition> now) {
+        conditions = Map.copyOf(now);
+        refused.forgetOld();
+        probeListeners.forEach(Runnable::run);
+    }
+
+    /** As {@link #listen}, for each tick, after {@link #conditions} has its results. */
+    public void listenToProbes(Runnable listener) {
+        probeListeners.add(listener);
     }
 
     boolean usesTls() {

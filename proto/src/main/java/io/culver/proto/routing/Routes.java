@@ -1,6 +1,9 @@
 package io.culver.proto.routing;
 
 import io.culver.model.AccountId;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -8,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The node of each key, by weighted rendezvous hashing. Nodes of equal weight rank as in {@link
@@ -27,6 +29,11 @@ public final class Routes {
                 order = Double.compare(weighted(score), other.weighted(otherScore));
             } else if (weight.percent() == 0) {
                 order = Boolean.compare(other.weight.isLeaving(), weight.isLeaving());
+                order =
+                        order != 0
+                                ? order
+                                : Boolean.compare(
+                                        other.weight.isPassedOver(), weight.isPassedOver());
             }
             order = order != 0 ? order : Long.compare(score, otherScore);
             return order != 0 ? order > 0 : name.compareTo(other.name) > 0;
@@ -68,22 +75,43 @@ public final class Routes {
     }
 
     Optional<String> nodeOf(long key) {
+        return nodeOf(key, Set.of());
+    }
+
+    /** The node that would own a key without these nodes. */
+    Optional<String> nodeOf(long key, Set<String> without) {
         @Nullable Node first = null;
         for (Node node : nodes) {
-            if (first == null || node.isBefore(first, key)) {
+            if ((first == null || node.isBefore(first, key)) && !without.contains(node.name)) {
                 first = node;
             }
         }
         return Optional.ofNullable(first).map(Node::name);
     }
 
+    /** The names of the ready nodes that are {@linkplain Weight#isPassedOver passed over}. */
+    public Set<String> passedOver() {
+        return nodes.stream()
+                .filter(it -> it.weight.isPassedOver())
+                .map(Node::name)
+                .collect(Collectors.toSet());
+    }
+
     /**
-     * The nodes at which some caller may have an account: its own; the one that callers of earlier
-     * versions choose, which know no weights; and the one that has it once all weights are final.
+     * The nodes at which some caller may have an account: its own; the next in rank, as long as
+     * some caller avoids them; the one that callers of earlier versions choose, which know no
+     * weights; and the one that has it once all weights are final.
+     *
+     * @param avoided the nodes that some caller cannot reach, or passes over
      */
-    public Set<String> possibleNodesOf(AccountId account) {
+    public Set<String> possibleNodesOf(AccountId account, Set<String> avoided) {
+        long key = Rendezvous.hash(Nodes.key(account));
         Set<String> possible = new HashSet<>();
-        nodeOf(account).ifPresent(possible::add);
+        Optional<String> next = nodeOf(key);
+        while (next.isPresent()) {
+            possible.add(next.get());
+            next = avoided.contains(next.get()) ? nodeOf(key, possible) : Optional.empty();
+        }
         if (!weights.values().stream().allMatch(Weight.FULL::equals)) {
             Set<String> staying =
                     nodes.stream()

@@ -4,15 +4,22 @@ package io.culver.proto.routing;
  * How many keys a node takes, compared with a node that neither joins nor stops.
  *
  * @param isLeaving whether the node is stopping
+ * @param isPassedOver whether the node is sick: it has given up its weight, or this caller finds it
+ *     slow
  */
-public record Weight(int percent, boolean isLeaving) {
+public record Weight(int percent, boolean isLeaving, boolean isPassedOver) {
     public static final Weight NONE = new Weight(0, false);
     public static final Weight FULL = new Weight(100, false);
+    public static final Weight PASSED_OVER = new Weight(0, false, true);
 
     public Weight {
         if (percent < 0 || percent > 100) {
             throw new IllegalArgumentException("weight out of range: " + percent);
         }
+    }
+
+    public Weight(int percent, boolean isLeaving) {
+        this(percent, isLeaving, false);
     }
 
     public boolean isFull() {
@@ -26,6 +33,6 @@ public record Weight(int percent, boolean isLeaving) {
 
     /** Whether the node has yet to reach the full weight. */
     public boolean isJoining() {
-        return !isFull() && !isLeaving;
+        return !isFull() && !isLeaving && !isPassedOver;
     }
 }

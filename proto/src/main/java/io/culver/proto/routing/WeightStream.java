@@ -8,6 +8,7 @@ import io.grpc.Context;
 import io.grpc.LoadBalancer;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -90,7 +91,11 @@ final class WeightStream implements StreamObserver<NodeWeight> {
 
     @Override
     public void onNext(NodeWeight message) {
-        var weight = new Weight(Math.clamp(message.getPercent(), 0, 100), message.getLeaving());
+        Weight weight =
+                message.getWithdrawn()
+                        ? Weight.PASSED_OVER
+                        : new Weight(
+                                Math.clamp(message.getPercent(), 0, 100), message.getLeaving());
         whileOpen(() -> {
             hasWeight = true;
             reportedTooOld = message.getTooOldList();

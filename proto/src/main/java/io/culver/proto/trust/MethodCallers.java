@@ -1,6 +1,7 @@
 package io.culver.proto.trust;
 
 import io.grpc.MethodDescriptor;
+
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Sweeping    | any     | mailbox       | TakesSlices Sweep ResumeReceivers
             culver.mailbox.v1.AccountJobs | any     | mailbox       | RunJob
             culver.mailbox.v1.Weights     | any     | frontend-imap frontend-http lmtp mailbox search | Follow Leave
+            culver.mailbox.v1.Probes      | any     | frontend-imap frontend-http lmtp mailbox search | Probe
             culver.mailbox.v1.Weights     | any     | mailbox       | ListMoving NameStore Preload
             culver.mailbox.v1.Admission   | any     | frontend-imap | BeginAttempt EndAttempt
             culver.mailbox.v1.Admission   | any     | frontend-imap | JudgeStranger AddStranger
@@ -50,7 +52,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Changes     | any     | search        | Contents Losses KeptContents
             culver.mailbox.v1.Changes     | any     | mailbox       | Announce
             culver.mailbox.v1.Indexes     | any     | search        | Find Plan Write Install Read Drop
-            culver.search.v1.Search       | any     | mailbox       | Query Advance Identify Purge
+            culver.search.v1.Search       | any     | mailbox       | Query QueryCopy Advance Identify Purge
             culver.search.v1.Upkeep       | any     | mailbox       | Inspect Rebuild Verify
             culver.mailbox.v1.Messages    | primary | | Import
             culver.mailbox.v1.Operations  | primary | frontend-http | Run Upload Download

@@ -4,13 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.AccountId;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Test;
 
 class RoutesTest {
     private static final List<AccountId> ACCOUNTS =
@@ -51,8 +53,12 @@ class RoutesTest {
     void knowsWhereCallersWithoutWeightsHaveAnAccount() {
         Routes joining = TWO.with("c", new Weight(10, false));
         for (AccountId account : ACCOUNTS) {
-            assertTrue(joining.possibleNodesOf(account).contains(plain(account).orElseThrow()));
-            assertEquals(Set.of(TWO.nodeOf(account).orElseThrow()), TWO.possibleNodesOf(account));
+            assertTrue(
+                    joining.possibleNodesOf(account, Set.of())
+                            .contains(plain(account).orElseThrow()));
+            assertEquals(
+                    Set.of(TWO.nodeOf(account).orElseThrow()),
+                    TWO.possibleNodesOf(account, Set.of()));
         }
     }
 

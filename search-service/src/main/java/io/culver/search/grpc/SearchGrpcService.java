@@ -1,6 +1,7 @@
 package io.culver.search.grpc;
 
 import com.google.protobuf.ByteString;
+
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -31,6 +32,11 @@ import io.culver.search.query.FindMessages;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.stub.StreamObserver;
+
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,9 +46,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.roaringbitmap.longlong.Roaring64NavigableMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** {@code culver.search.v1.Search}: queries, and notifications of new and of lost mail. */
 public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
@@ -81,12 +84,22 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
 
     @Override
     public void query(QueryRequest request, StreamObserver<QueryResponse> response) {
+        query(request, false, response);
+    }
+
+    @Override
+    public void queryCopy(QueryRequest request, StreamObserver<QueryResponse> response) {
+        query(request, true, response);
+    }
+
+    private void query(
+            QueryRequest request, boolean onlyCopy, StreamObserver<QueryResponse> response) {
         AccountId account = IdCodec.accountId(request.getAccountId());
         List<SearchCriteria> criteria =
                 request.getCriteriaList().stream().map(CriteriaCodec::decode).toList();
         ModSeq minSeq = NumberCodec.modSeq(request.getMinSeq());
         Duration patience = Duration.ofMillis(request.getPatienceMillis());
-        FindMessages.Found found = find(account, criteria, minSeq, patience, request);
+        FindMessages.Found found = find(account, criteria, minSeq, patience, request, onlyCopy);
         var answer = QueryResponse.newBuilder().setIndexedSeq(found.indexedSeq().value());
         for (Ranking ranking : found.answers()) {
             answer.addEmailIds(octets(ranking.emails()));
@@ -104,7 +117,8 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
             List<SearchCriteria> criteria,
             ModSeq minSeq,
             Duration patience,
-            QueryRequest request) {
+            QueryRequest request,
+            boolean onlyCopy) {
         var cancellation = new Cancellation();
         Cancellation indexWait = patience.isZero() ? cancellation : within(patience);
         var call =
@@ -117,6 +131,13 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
                 },
                 Runnable::run);
         try {
+            if (onlyCopy) {
+                return findInCopy
+                        .find(account, criteria, minSeq, cancellation)
+                        .orElseThrow(() ->
+                                new MailException(
+                                        MailError.UNAVAILABLE, "Search index has no usable copy"));
+            }
             if (request.getIsForMove()) {
                 follower.catchUp(account, minSeq, cancellation);
                 return new FindMessages.Found(List.of(), minSeq);

@@ -3,6 +3,8 @@ package io.culver.standalone.server;
 import io.culver.model.BindFailure;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.StoppingNodes;
+import io.culver.proto.mailbox.v1.ProbesGrpc;
+import io.culver.proto.routing.ProbeService;
 import io.culver.proto.trust.Caller;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.server.netty.NodeConnections;
@@ -10,18 +12,25 @@ import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** gRPC servers and channels, inside the process and between processes. */
 final class GrpcServers {
@@ -68,13 +77,32 @@ final class GrpcServers {
         var builder =
                 NettyServerBuilder.forAddress(address, credentials)
                         .addTransportFilter(new Caller.Identification())
-                        .executor(threads)
+                        .directExecutor()
+                        .callExecutor(new ExceptProbes(threads))
                         .maxInboundMessageSize(CallLimits.MESSAGE)
                         .maxInboundMetadataSize(METADATA_OCTETS_MAX)
                         .keepAliveTime(CALLER_PING_SECONDS, TimeUnit.SECONDS)
                         .keepAliveTimeout(CALLER_SILENCE_SECONDS, TimeUnit.SECONDS);
         services.forEach(builder::addService);
         return started(builder.build(), address.getHostString() + ":" + address.getPort());
+    }
+
+    /** These services and that of probes, which is neither traced nor counted as a call. */
+    static List<ServerServiceDefinition> withProbes(
+            List<ServerServiceDefinition> services, ProbeService probes) {
+        return Stream.concat(services.stream(), Stream.of(probes.bindService())).toList();
+    }
+
+    /**
+     * Probes stay on the threads of the network, so they are answered while all others are busy.
+     */
+    private record ExceptProbes(Executor threads) implements ServerCallExecutorSupplier {
+        @Override
+        public <Q, R> @Nullable Executor getExecutor(ServerCall<Q, R> call, Metadata headers) {
+            return ProbesGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())
+                    ? null
+                    : threads;
+        }
     }
 
     /** As {@link #networkChannel(String, ChannelCredentials)}, without TLS. */

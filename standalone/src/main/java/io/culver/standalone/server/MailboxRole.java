@@ -22,6 +22,7 @@ import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.routing.NamedNodes;
 import io.culver.proto.routing.Nodes;
+import io.culver.proto.routing.ProbeService;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.sieve.SieveLanguage;
@@ -36,6 +37,7 @@ import io.grpc.Channel;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -81,9 +83,11 @@ final class MailboxRole {
         requireNoneTooOld(nodes.ring());
         var peers = new PeerNodes(nodes, it -> Addresses.isHere(it, address), peerThreads);
         var roster = new Roster(process.introduction().instance(), process.clock());
+        var probes = new ProbeService(process.clock());
         var sensors =
                 new Sensors(
                         Optional.of(roster),
+                        Optional.of(probes),
                         ExpectedProcesses.in(settings.management().expectedProcesses()));
         Function<Supplier<Channel>, Surroundings> around =
                 own ->
@@ -112,10 +116,14 @@ final class MailboxRole {
                 GrpcServers.network(
                         address,
                         credentials,
-                        trust.guarding(membership.beside(tracing.serving(node.services()))),
+                        trust.guarding(
+                                GrpcServers.withProbes(
+                                        membership.beside(tracing.serving(node.services())),
+                                        probes)),
                         node.core().threads());
-        closers.add(GrpcServers.closing(server, node::leave, membership::end));
+        closers.add(GrpcServers.closing(server, node::leave, membership::end, probes::close));
         closers.add(membership.join());
+        membership.watch(node.core().mail().store().layout(), probes);
         process.listens("mailbox", address);
         start(started);
     }
@@ -248,7 +256,7 @@ final class MailboxRole {
                 Addresses.of(
                         "culver.administration", "127.0.0.1", settings.administration().port());
         started.listen(address, files);
-        process.management().decide(Management.STORE, started.node().health()::storeResponds);
+        process.management().decide(Management.STORE, started.node().health()::isReady);
         started.node().start();
         administration = Optional.of(started);
     }

@@ -21,6 +21,9 @@ final class RouteMetrics {
         Gauge.builder("culver_route_weight", ring, RouteMetrics::weight)
                 .tag("service", service)
                 .register(meters);
+        Gauge.builder("culver_route_passed_over_nodes", ring, it -> it.routes().passedOver().size())
+                .tag("service", service)
+                .register(meters);
         FunctionCounter.builder("culver_route_losses_total", ring, Ring::losses)
                 .tag("service", service)
                 .register(meters);

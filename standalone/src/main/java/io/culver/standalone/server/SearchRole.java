@@ -2,6 +2,7 @@ package io.culver.standalone.server;
 
 import io.culver.model.DataSize;
 import io.culver.proto.routing.Nodes;
+import io.culver.proto.routing.ProbeService;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.search.SearchConfig;
 import io.culver.search.SearchService;
@@ -16,6 +17,7 @@ import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerServiceDefinition;
+
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
@@ -44,10 +46,14 @@ final class SearchRole {
         SearchService service =
                 service(config().asNode(search.name()), new ServiceNodes(process, trust).mailbox());
         process.warmUp();
+        var probes = new ProbeService(process.clock());
         Server server =
                 GrpcServers.network(
-                        address, credentials, trust.guarding(served(service)), process.threads());
-        closers.add(GrpcServers.closing(server));
+                        address,
+                        credentials,
+                        trust.guarding(GrpcServers.withProbes(served(service), probes)),
+                        process.threads());
+        closers.add(GrpcServers.closing(server, probes::close));
         process.listens("search", address);
     }
 

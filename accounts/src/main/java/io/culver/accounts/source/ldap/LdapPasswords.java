@@ -12,6 +12,7 @@ import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SearchScope;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
+
 import io.culver.accounts.directory.Groups;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.source.ExternalUser;
@@ -21,7 +22,12 @@ import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Neighbour;
 import io.culver.model.Secret;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,8 +41,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds users in an LDAP directory, and verifies their passwords by binding as them. */
 public final class LdapPasswords
@@ -177,7 +181,7 @@ public final class LdapPasswords
 
     private MailException unavailable(LDAPException cause) {
         outage.begin(cause);
-        return new MailException(MailError.UNAVAILABLE, "The LDAP directory is unavailable");
+        return Neighbour.LDAP.failure();
     }
 
     private Optional<SearchResultEntry> entry(LoginName user) throws LDAPException {

@@ -9,6 +9,7 @@ import io.culver.node.admin.cluster.ShowCluster;
 import io.culver.node.feature.standby.ShowSite;
 import io.culver.node.feature.standby.SiteStatus;
 import io.grpc.StatusRuntimeException;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +47,8 @@ final class ClusterPage {
 
     static boolean isWell(ClusterState cluster) {
         if (cluster.health().isPresent()) {
-            return cluster.health().get().faults().isEmpty();
+            return cluster.health().get().faults().isEmpty()
+                    && cluster.health().get().symptoms().isEmpty();
         }
         // A node of an earlier version has answered.
         return cluster.frontEnds().stream().allMatch(ClusterState.FrontEnd::responds)

@@ -10,10 +10,14 @@ import io.culver.model.MailException;
 import io.culver.node.admin.cluster.ClusterState;
 import io.culver.node.admin.cluster.ClusterState.Readiness;
 import io.culver.node.admin.cluster.Health;
+import io.culver.node.admin.cluster.Symptom;
 import io.culver.node.feature.standby.SiteStatus;
 import io.culver.node.feature.standby.link.SiteRole;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.storage.StoreLayout;
+
+import org.junit.jupiter.api.Test;
+
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +26,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 
 /** The browser's test has only one process. */
 class ClusterPageTest {
@@ -52,7 +55,16 @@ class ClusterPageTest {
                                     2,
                                     Optional.of(Instant.EPOCH),
                                     List.of("search-1"))),
-                    List.of(new Health.RunningProcess("lmtp", "lmtp-x", Optional.empty())));
+                    List.of(new Health.RunningProcess("lmtp", "lmtp-x", Optional.empty())),
+                    List.of(
+                            new Symptom(
+                                    Symptom.Kind.SLOW_STORE,
+                                    "mailbox",
+                                    "b:7143",
+                                    1500,
+                                    Optional.empty(),
+                                    true)),
+                    false);
 
     private static String textOf(ClusterState cluster) {
         var client = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
@@ -122,6 +134,8 @@ class ClusterPageTest {
                         "DEGRADED: users are served",
                         "search : 1 of 2",
                         "Lost: search-1",
+                        "mailbox node b:7143 needs 1.5 s to the store",
+                        "It is passed over",
                         "lmtp-x connected lmtp",
                         "f1 ready 1,200 sessions",
                         "m1 ready",

@@ -6,6 +6,7 @@ import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
+
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -27,8 +28,9 @@ public record CheckCluster() implements Operation<ClusterTopic, Health> {
 
     @Override
     public void print(Health health, Output out) {
-        out.line("%s", health.verdict().line());
+        out.line("%s", health.line());
         health.faults().forEach(it -> out.line("%s", it.line()));
+        health.symptoms().forEach(it -> out.line("%s", it.line()));
         Map<String, Integer> groups = new TreeMap<>();
         for (Health.RunningProcess it : health.processes()) {
             groups.merge(

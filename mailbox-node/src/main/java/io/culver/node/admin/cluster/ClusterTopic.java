@@ -17,11 +17,13 @@ import io.culver.node.frame.api.Topic;
 import io.culver.node.frame.task.OpenTasks;
 import io.culver.node.frame.task.TaskTopic;
 import io.culver.storage.StoreLayout;
+
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -50,7 +52,11 @@ public record ClusterTopic(
                     Map.of("cluster", "Shows the state of the cluster."));
 
     public static ClusterTopic of(
-            MailboxService core, Surroundings process, TaskTopic tasks, BucketTopic objects) {
+            MailboxService core,
+            Surroundings process,
+            TaskTopic tasks,
+            BucketTopic objects,
+            BooleanSupplier isStandby) {
 
         return new ClusterTopic(
                 core.node().peers(),
@@ -70,7 +76,7 @@ public record ClusterTopic(
                         .blobs()
                         .compaction()
                         .map(it -> new UntunedTables(it, core.node().meters())),
-                healthOf(core, process, objects.configured()));
+                healthOf(core, process, objects.configured(), isStandby));
     }
 
     @Override
@@ -79,16 +85,24 @@ public record ClusterTopic(
     }
 
     private static HealthCheck healthOf(
-            MailboxService core, Surroundings process, Optional<ObjectCommands> objects) {
+            MailboxService core,
+            Surroundings process,
+            Optional<ObjectCommands> objects,
+            BooleanSupplier isStandby) {
         Clock clock = core.node().clock();
         AccountDirectory directory = core.accounts().store().directory();
         var probe = new StoreProbe(it -> directory.findQuickly(it), core.threads());
+        var symptoms =
+                new Symptoms(
+                        process,
+                        core.mail().store().layout(),
+                        () -> objects.map(ObjectCommands::slow).orElse(List.of()));
         var check =
                 new HealthCheck(
-                        process,
+                        symptoms,
                         new StoreWatch(probe, core.threads(), clock),
-                        core.mail().store().layout(),
                         () -> objects.flatMap(ObjectCommands::trouble).isPresent(),
+                        isStandby,
                         clock);
         check.register(core.node().meters());
         return check;

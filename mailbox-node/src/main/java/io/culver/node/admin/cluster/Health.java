@@ -1,6 +1,7 @@
 package io.culver.node.admin.cluster;
 
 import io.culver.model.Version;
+
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -13,29 +14,50 @@ import java.util.Set;
  * @param faults worst first
  * @param processes those that are connected to the node, by role and name; empty in a process with
  *     all roles
+ * @param symptoms what is there, but slow or wrong
+ * @param standby whether this site is a standby or a former primary, and so serves no users
  */
-public record Health(Verdict verdict, List<Shortfall> faults, List<RunningProcess> processes) {
+public record Health(
+        Verdict verdict,
+        List<Shortfall> faults,
+        List<RunningProcess> processes,
+        List<Symptom> symptoms,
+        boolean standby) {
+    /** The verdict, with its meaning here. */
+    String line() {
+        String role =
+                standby ? "this site is not the primary, and serves no users" : "users are served";
+        return verdict
+                + ": "
+                + switch (verdict) {
+                    case OK -> role + (standby ? "; " : ", and ") + "nothing is missing";
+                    case DEGRADED ->
+                            role
+                                    + (standby ? "; " : ", but ")
+                                    + (faults.isEmpty()
+                                            ? "a part is slow or wrong"
+                                            : "a part is missing");
+                    case DOWN -> "users are not served";
+                    case UNKNOWN ->
+                            "this node is starting or stopping, or does not know all processes; try again";
+                };
+    }
+
     /** The code is the exit code of the command, and the value of the metric. */
     public enum Verdict {
-        OK(0, "users are served, and nothing is missing"),
-        DEGRADED(1, "users are served, but a part is missing"),
-        DOWN(2, "users are not served"),
-        UNKNOWN(3, "this node is starting or stopping, or does not know all processes; try again");
+        OK(0),
+        DEGRADED(1),
+        DOWN(2),
+        UNKNOWN(3);
 
         private final int code;
-        private final String meaning;
 
-        Verdict(int code, String meaning) {
+        Verdict(int code) {
             this.code = code;
-            this.meaning = meaning;
         }
 
         public int code() {
             return code;
-        }
-
-        String line() {
-            return name() + ": " + meaning;
         }
     }
 

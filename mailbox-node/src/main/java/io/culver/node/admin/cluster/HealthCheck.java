@@ -1,22 +1,28 @@
 package io.culver.node.admin.cluster;
 
 import io.culver.mailbox.handover.Roster;
+import io.culver.model.probe.Slowness;
 import io.culver.node.admin.cluster.Health.RunningProcess;
 import io.culver.node.admin.cluster.Health.Shortfall;
 import io.culver.node.admin.cluster.Health.Verdict;
 import io.culver.node.frame.api.Surroundings;
+import io.culver.proto.routing.NodeCondition;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.storage.StoreLayout;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,18 +41,23 @@ public final class HealthCheck {
     private final StoreWatch store;
     private final Supplier<StoreLayout> layout;
     private final BooleanSupplier isBucketPaused;
+    private final Symptoms symptoms;
+    private final BooleanSupplier isStandby;
     private final Clock clock;
+    private volatile boolean hasHadStore;
     private final Map<String, Instant> noticed = new ConcurrentHashMap<>();
 
     HealthCheck(
-            Surroundings process,
+            Symptoms symptoms,
             StoreWatch store,
-            Supplier<StoreLayout> layout,
             BooleanSupplier isBucketPaused,
+            BooleanSupplier isStandby,
             Clock clock) {
-        this.process = process;
+        this.symptoms = symptoms;
+        this.process = symptoms.process();
         this.store = store;
-        this.layout = layout;
+        this.layout = symptoms.layout();
+        this.isStandby = isStandby;
         this.isBucketPaused = isBucketPaused;
         this.clock = clock;
     }
@@ -57,10 +68,38 @@ public final class HealthCheck {
         return lastKnown();
     }
 
-    /** For readiness checks, which thereby also note when the store went away. */
-    public boolean storeResponds() {
+    /**
+     * For readiness checks, which thereby also note when the store went away. A node stays ready
+     * while most nodes have trouble with the store: otherwise the first one to recover would be the
+     * only one in DNS, and get all accounts.
+     */
+    public boolean isReady() {
+        if (hasHadStore && isStoreSickForMost()) {
+            var _ = storeAwaySince(); // asks the store, but does not wait as long as the check may
+            return true;
+        }
         store.refresh();
-        return storeAwaySince().isEmpty();
+        boolean responds = storeAwaySince().isEmpty();
+        if (responds) {
+            hasHadStore = true;
+        }
+        return responds || (hasHadStore && isStoreSickForMost());
+    }
+
+    private boolean isStoreSickForMost() {
+        int nodes = symptoms.mailboxNodes().size();
+        long sick = symptoms.storeDelays().stream().filter(it -> !Slowness.isSound(it)).count();
+        return nodes > 1 && 2 * sick > nodes;
+    }
+
+    /** A node that alone is cut off from the store is no outage: the others serve its users. */
+    private boolean isOutage(Shortfall fault) {
+        boolean isOnlyHere =
+                fault.part().equals(Shortfall.STORE)
+                        && !symptoms.storeDelays().stream().allMatch(Slowness::isFailing)
+                        && symptoms.mailboxNodes().values().stream()
+                                .anyMatch(NodeCondition::hasFailingStore);
+        return fault.isOutage() && !isOnlyHere;
     }
 
     Optional<Instant> storeAwaySince() {
@@ -80,21 +119,24 @@ public final class HealthCheck {
         ofRoles.stream()
                 .filter(it -> !isDoubtful || it.part().equals("search"))
                 .forEach(faults::add);
-        faults.sort(Comparator.comparing(it -> !it.isOutage()));
+        faults.sort(Comparator.comparing(it -> !isOutage(it)));
+        List<Symptom> found = symptoms.find();
         return new Health(
-                verdict(faults, isDoubtful),
+                verdict(faults, found, isDoubtful),
                 faults,
-                roster.map(HealthCheck::processes).orElse(List.of()));
+                roster.map(HealthCheck::processes).orElse(List.of()),
+                found,
+                isStandby.getAsBoolean());
     }
 
-    private static Verdict verdict(List<Shortfall> faults, boolean isDoubtful) {
-        if (faults.stream().anyMatch(Shortfall::isOutage)) {
+    private Verdict verdict(List<Shortfall> faults, List<Symptom> found, boolean isDoubtful) {
+        if (faults.stream().anyMatch(this::isOutage)) {
             return Verdict.DOWN;
         }
         if (isDoubtful) {
             return Verdict.UNKNOWN;
         }
-        return faults.isEmpty() ? Verdict.OK : Verdict.DEGRADED;
+        return faults.isEmpty() && found.isEmpty() ? Verdict.OK : Verdict.DEGRADED;
     }
 
     private static List<RunningProcess> processes(Roster roster) {
@@ -179,6 +221,8 @@ public final class HealthCheck {
         if (process.sensors().roster().isEmpty()) {
             return;
         }
+        MultiGauge named = MultiGauge.builder("culver_cluster_symptom").register(meters);
+        process.mailbox().ifPresent(it -> it.ring().listenToProbes(() -> show(named)));
         for (ProcessRole role : ProcessRole.values()) {
             Gauge.builder(
                             "culver_cluster_processes",
@@ -199,6 +243,17 @@ public final class HealthCheck {
                     .tag("part", role.toString())
                     .register(meters);
         }
+    }
+
+    private void show(MultiGauge gauge) {
+        List<MultiGauge.Row<?>> rows = new ArrayList<>();
+        for (Symptom it : symptoms.find()) {
+            String kind = it.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+            rows.add(
+                    MultiGauge.Row.of(
+                            Tags.of("kind", kind, "part", it.part(), "name", it.name()), 1));
+        }
+        gauge.register(rows);
     }
 
     private double secondsMissing(Shortfall part) {

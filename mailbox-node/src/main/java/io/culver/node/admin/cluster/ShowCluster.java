@@ -16,6 +16,7 @@ import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.routing.Weight;
 import io.culver.storage.StoreLayout;
+
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -103,7 +104,8 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
         if (weight.isLeaving()) {
             return ClusterState.Readiness.LEAVING;
         }
-        return weight.isJoining() ? ClusterState.Readiness.JOINING : ClusterState.Readiness.READY;
+        // Programs know only these states. The symptoms say why a node is passed over.
+        return !weight.isFull() ? ClusterState.Readiness.JOINING : ClusterState.Readiness.READY;
     }
 
     private static List<ClusterState.SearchNode> searchNodes(Nodes nodes) {
@@ -188,6 +190,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
     private static void printHealth(Health health, Output out) {
         health.processes().forEach(it -> out.line("%s", it.line()));
         health.faults().forEach(it -> out.line("missing %s", it.line()));
+        health.symptoms().forEach(it -> out.line("unwell %s", it.line()));
     }
 
     /** In lines of their own, as programs read the others. */

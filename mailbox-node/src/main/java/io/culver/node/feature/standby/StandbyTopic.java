@@ -1,6 +1,7 @@
 package io.culver.node.feature.standby;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+
 import io.culver.accounts.AccountService;
 import io.culver.mailbox.MailParts;
 import io.culver.mailbox.MailboxService;
@@ -47,6 +48,7 @@ import io.culver.node.frame.task.TaskTopic;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
+
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -213,6 +215,11 @@ public final class StandbyTopic implements Topic {
                     "This site was promoted: until %s, only a command on its machines deletes for good"
                             .formatted(end.get().truncatedTo(ChronoUnit.SECONDS)));
         }
+    }
+
+    /** Whether this site is a standby or a former primary. Reads nothing. */
+    public boolean servesNoUsers() {
+        return !node.here().site().known().serves();
     }
 
     public ServerInterceptor roleCheck() {

@@ -1,6 +1,8 @@
 package io.culver.node.frame.api;
 
 import io.culver.mailbox.handover.Roster;
+import io.culver.proto.routing.ProbeService;
+
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -9,8 +11,12 @@ import java.util.function.Supplier;
  * What a process knows of the other parts without the store.
  *
  * @param roster absent in a process with all roles
+ * @param probes has what the callers report; absent in a process with all roles
  * @param expected the least number of processes of each role, as far as it is configured
  */
-public record Sensors(Optional<Roster> roster, Supplier<Map<String, Integer>> expected) {
-    public static final Sensors NONE = new Sensors(Optional.empty(), Map::of);
+public record Sensors(
+        Optional<Roster> roster,
+        Optional<ProbeService> probes,
+        Supplier<Map<String, Integer>> expected) {
+    public static final Sensors NONE = new Sensors(Optional.empty(), Optional.empty(), Map::of);
 }

@@ -13,6 +13,11 @@ import io.culver.proto.routing.Nodes;
 import io.culver.testkit.ManualClock;
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,9 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 
 class HealthCheckTest {
     private final ManualClock clock = new ManualClock();
@@ -39,12 +41,12 @@ class HealthCheckTest {
                     () -> channel,
                     one,
                     Optional.of(one),
-                    new Sensors(Optional.of(roster), () -> expected));
+                    new Sensors(Optional.of(roster), Optional.empty(), () -> expected));
     private final HealthCheck check =
             new HealthCheck(
-                    process,
+                    new Symptoms(process, MemoryStore.open().layout(), List::of),
                     new StoreWatch(responds::get, Runnable::run, clock),
-                    MemoryStore.open().layout(),
+                    () -> false,
                     () -> false,
                     clock);
 
@@ -95,7 +97,7 @@ class HealthCheckTest {
         assertEquals(Verdict.UNKNOWN, check.now().verdict());
         Instant time = clock.instant();
         responds.set(false);
-        assertFalse(check.storeResponds());
+        assertFalse(check.isReady());
         clock.advance(Duration.ofMinutes(1));
         assertSays(Verdict.DOWN, "store: does not respond since " + time);
     }

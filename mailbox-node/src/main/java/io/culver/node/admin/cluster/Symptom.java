@@ -1,0 +1,58 @@
+package io.culver.node.admin.cluster;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A part that is there, but slow or wrong.
+ *
+ * @param part {@code mailbox}, {@code search}, {@code cassandra}, {@code store}, {@code bucket} or
+ *     {@code front-end}
+ * @param name of the node, bucket or process; empty for the store
+ * @param millis the delay, or how far the clock is ahead; otherwise 0
+ * @param by a process that avoids the node
+ * @param passedOver whether the answering node sends it no work
+ */
+public record Symptom(
+        Kind kind, String part, String name, long millis, Optional<String> by, boolean passedOver) {
+    public enum Kind {
+        SLOW,
+        SLOW_STORE,
+        NO_STORE,
+        RECOVERING,
+        AVOIDED,
+        CLOCK
+    }
+
+    static Symptom of(Kind kind, String part, String name, Duration time, boolean passedOver) {
+        return new Symptom(kind, part, name, time.toMillis(), Optional.empty(), passedOver);
+    }
+
+    /** The part and its name, for people. */
+    public String subject() {
+        return switch (part) {
+            case "mailbox", "search", "cassandra" -> part + " node " + name;
+            case "front-end" -> name;
+            default -> (part + " " + name).strip();
+        };
+    }
+
+    /** The delay or the clock's error, such as {@code 1.5 s}. */
+    public String time() {
+        return String.format(Locale.ROOT, "%.1f s", Math.abs(millis) / 1000.0);
+    }
+
+    String line() {
+        String state =
+                switch (kind) {
+                    case SLOW -> millis == 0 ? "slow" : "slow, needs " + time();
+                    case SLOW_STORE -> "slow, needs " + time() + " to the store";
+                    case NO_STORE -> "gets no answer from the store";
+                    case RECOVERING -> "was slow, and returns once it stays sound";
+                    case AVOIDED -> "not reached or passed over by " + by.orElse("");
+                    case CLOCK -> "its clock is " + time() + (millis > 0 ? " ahead" : " behind");
+                };
+        return subject() + ": " + state + (passedOver ? "; passed over" : "");
+    }
+}

@@ -1,0 +1,180 @@
+package io.culver.node.admin.cluster;
+
+import io.culver.model.probe.Delays;
+import io.culver.model.probe.Slowness;
+import io.culver.node.admin.cluster.Symptom.Kind;
+import io.culver.node.frame.api.Surroundings;
+import io.culver.proto.routing.NodeCondition;
+import io.culver.proto.routing.ProbeService;
+import io.culver.proto.routing.Ring;
+import io.culver.proto.routing.StoreCondition;
+import io.culver.proto.routing.Weight;
+import io.culver.storage.StoreLayout;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Finds the {@link Symptom}s in what this node knows from probes. Calls nobody, and never blocks.
+ */
+record Symptoms(
+        Surroundings process, Supplier<StoreLayout> layout, Supplier<List<String>> slowBuckets) {
+    /** If each clock is this near to the middle one, any two differ by at most half a minute. */
+    private static final Duration CLOCK_ERROR = Duration.ofSeconds(15);
+
+    private static final String MAILBOX = "mailbox";
+    private static final String SEARCH = "search";
+    private static final String FRONT_END = "front-end";
+
+    List<Symptom> find() {
+        List<Symptom> found = new ArrayList<>();
+        process.mailbox().ifPresent(it -> found.addAll(ofNodes(MAILBOX, it.ring())));
+        found.addAll(ofNodes(SEARCH, process.search().ring()));
+        found.addAll(ofStore());
+        slowBuckets
+                .get()
+                .forEach(it -> found.add(Symptom.of(Kind.SLOW, "bucket", it, Duration.ZERO, true)));
+        found.addAll(ofSlowFrontEnds());
+        found.addAll(ofClocks());
+        return found;
+    }
+
+    /** What the ready mailbox nodes report of their stores. Nodes before 0.7 report nothing. */
+    List<Duration> storeDelays() {
+        return mailboxNodes().values().stream()
+                .flatMap(it -> it.store().stream())
+                .map(StoreCondition::delay)
+                .toList();
+    }
+
+    Map<String, NodeCondition> mailboxNodes() {
+        return process.mailbox().map(it -> it.ring().conditions()).orElse(Map.of());
+    }
+
+    private List<Symptom> ofNodes(String part, Ring ring) {
+        Map<String, NodeCondition> nodes = new TreeMap<>(ring.conditions());
+        Map<String, Weight> weights = ring.routes().weights();
+        List<Symptom> found = new ArrayList<>();
+        for (Map.Entry<String, NodeCondition> node : nodes.entrySet()) {
+            Weight weight = weights.get(node.getKey());
+            if (weight != null && !weight.isLeaving()) {
+                ofNode(part, node.getKey(), nodes, weight.isPassedOver()).ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
+    private Optional<Symptom> ofNode(
+            String part, String name, Map<String, NodeCondition> all, boolean isPassedOver) {
+        NodeCondition node = Objects.requireNonNull(all.get(name));
+        if (isSlow(node.delay(), all.values().stream().map(NodeCondition::delay).toList())) {
+            return Optional.of(Symptom.of(Kind.SLOW, part, name, node.delay(), isPassedOver));
+        }
+        if (node.hasFailingStore()) {
+            // If it fails for all, the verdict says so in one line.
+            return Optional.of(Symptom.of(Kind.NO_STORE, part, name, Duration.ZERO, isPassedOver))
+                    .filter(_ -> !storeDelays().stream().allMatch(Slowness::isFailing));
+        }
+        if (node.store().isPresent() && isSlow(node.storeDelay(), storeDelays())) {
+            return Optional.of(
+                    Symptom.of(Kind.SLOW_STORE, part, name, node.storeDelay(), isPassedOver));
+        }
+        if (isPassedOver) {
+            return Optional.of(Symptom.of(Kind.RECOVERING, part, name, Duration.ZERO, true));
+        }
+        return all.values().stream()
+                .flatMap(it -> Optional.ofNullable(it.avoided().get(name)).stream())
+                .findFirst()
+                .map(caller ->
+                        new Symptom(Kind.AVOIDED, part, name, 0, Optional.of(caller), false));
+    }
+
+    private static boolean isSlow(Duration delay, List<Duration> all) {
+        return !Slowness.isSound(delay) || Slowness.isFarSlower(delay, all);
+    }
+
+    private List<Symptom> ofStore() {
+        StoreLayout store = layout.get();
+        List<Symptom> found = new ArrayList<>();
+        store.delay()
+                .filter(it ->
+                        process.mailbox().isEmpty()
+                                && !Slowness.isSound(it)
+                                && it.compareTo(Delays.FAILED) < 0)
+                .ifPresent(it -> found.add(Symptom.of(Kind.SLOW, "store", "", it, false)));
+        for (StoreLayout.Node node : store.nodes()) {
+            if (node.isPassedOver()) {
+                Duration delay = node.delay().orElse(Duration.ZERO);
+                Kind kind = delay.compareTo(Slowness.NOTICEABLE) < 0 ? Kind.RECOVERING : Kind.SLOW;
+                found.add(Symptom.of(kind, "cassandra", node.address(), delay, true));
+            }
+        }
+        return found;
+    }
+
+    /** Nodes are callers too, but are known better by the names in the rings. */
+    private List<ProbeService.Report> frontEnds() {
+        return process.sensors().probes().stream()
+                .flatMap(it -> it.callers().stream())
+                .filter(it ->
+                        !it.name().startsWith(MAILBOX + " ") && !it.name().startsWith(SEARCH + " "))
+                .sorted(Comparator.comparing(ProbeService.Report::name))
+                .toList();
+    }
+
+    /** If even its fastest node seems slow to a front end, the cause is on its side. */
+    private List<Symptom> ofSlowFrontEnds() {
+        return frontEnds().stream()
+                .filter(it -> !Slowness.isSound(it.leastDelay()))
+                .map(it -> Symptom.of(Kind.SLOW, FRONT_END, it.name(), it.leastDelay(), false))
+                .toList();
+    }
+
+    private List<Symptom> ofClocks() {
+        Duration middle = middleClock();
+        List<Symptom> all = new ArrayList<>();
+        new TreeMap<>(mailboxNodes())
+                .forEach((name, it) ->
+                        clock(MAILBOX, name, it.clockOffset(), middle).ifPresent(all::add));
+        new TreeMap<>(process.search().ring().conditions())
+                .forEach((name, it) ->
+                        clock(SEARCH, name, it.clockOffset(), middle).ifPresent(all::add));
+        frontEnds()
+                .forEach(it ->
+                        clock(FRONT_END, it.name(), it.clockOffset(), middle).ifPresent(all::add));
+        return all;
+    }
+
+    /**
+     * The median of the mailbox nodes' clocks. Of two in the middle, the one that is nearer to this
+     * node's.
+     */
+    private Duration middleClock() {
+        List<Duration> offsets =
+                mailboxNodes().values().stream()
+                        .flatMap(it -> it.clockOffset().stream())
+                        .sorted()
+                        .toList();
+        if (offsets.isEmpty()) {
+            return Duration.ZERO;
+        }
+        List<Duration> middle =
+                List.of(offsets.get((offsets.size() - 1) / 2), offsets.get(offsets.size() / 2));
+        return Collections.min(middle, Comparator.comparing(Duration::abs));
+    }
+
+    private static Optional<Symptom> clock(
+            String part, String name, Optional<Duration> offset, Duration middle) {
+        return offset.map(it -> it.minus(middle))
+                .filter(it -> it.abs().compareTo(CLOCK_ERROR) > 0)
+                .map(it -> Symptom.of(Kind.CLOCK, part, name, it, false));
+    }
+}

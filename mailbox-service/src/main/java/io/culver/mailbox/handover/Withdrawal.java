@@ -1,0 +1,95 @@
+package io.culver.mailbox.handover;
+
+import io.culver.model.probe.Ejection;
+import io.culver.model.probe.Slowness;
+import io.culver.proto.routing.NodeCondition;
+import io.culver.proto.routing.StoreCondition;
+import io.culver.proto.routing.Weight;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Gives up this node's weight while its store fails or is far slower than that of the others, and
+ * lets it join again. Thread-safe. ADR 0109
+ */
+public final class Withdrawal {
+    private static final Logger log = LoggerFactory.getLogger(Withdrawal.class);
+
+    private final OwnWeight weight;
+    private final Runnable rejoin;
+    private final Ejection ejection = new Ejection();
+    private boolean isRejoining;
+    private volatile Optional<StoreCondition> condition = Optional.empty();
+
+    /**
+     * Changes nothing before the first tick.
+     *
+     * @param rejoin begins to raise the weight in steps; must not block
+     */
+    public Withdrawal(OwnWeight weight, Runnable rejoin) {
+        this.weight = weight;
+        this.rejoin = rejoin;
+    }
+
+    /** Another ready node, as this one sees it. */
+    public record Peer(Weight weight, NodeCondition condition) {
+        boolean isOut() {
+            return weight.isPassedOver() || condition.hasFailingStore();
+        }
+
+        boolean isRecovering() {
+            return condition.store().filter(StoreCondition::isRecovering).isPresent();
+        }
+    }
+
+    /** What this node reports of its store; absent before the first tick. */
+    public Optional<StoreCondition> condition() {
+        return condition;
+    }
+
+    /**
+     * To be called once a tick.
+     *
+     * @param delay of this node's store
+     */
+    public synchronized void tick(Duration delay, List<Peer> peers) {
+        List<Duration> all = new ArrayList<>(List.of(delay));
+        peers.forEach(it -> all.add(it.condition.storeDelay()));
+        boolean wasEjected = ejection.isEjected();
+        ejection.tick(delay, all, peers.stream().anyMatch(Peer::isRecovering));
+        boolean isNeeded =
+                !Slowness.areHalfSound(all) || (ejection.isRecovering() && areTooManyOut(peers));
+        if (isNeeded && ejection.isEjected()) {
+            ejection.end();
+        }
+        if (ejection.isEjected() && !wasEjected) {
+            log.atWarn()
+                    .addKeyValue("delay", delay)
+                    .log("Store fails or is slow at this node; other nodes take its accounts");
+            weight.withdraw();
+        } else if (wasEjected && !ejection.isEjected()) {
+            resume(isNeeded);
+        }
+        isRejoining &= weight.current().isJoining();
+        condition = Optional.of(new StoreCondition(delay, isRejoining || ejection.isRecovering()));
+    }
+
+    private static boolean areTooManyOut(List<Peer> peers) {
+        return 2 * (peers.stream().filter(Peer::isOut).count() + 1) > peers.size() + 1;
+    }
+
+    private void resume(boolean isNeeded) {
+        log.atInfo().addKeyValue("needed", isNeeded).log("Node takes accounts again");
+        weight.resume(isNeeded ? Weight.FULL : Weight.NONE);
+        isRejoining = !isNeeded;
+        if (isRejoining) {
+            rejoin.run();
+        }
+    }
+}

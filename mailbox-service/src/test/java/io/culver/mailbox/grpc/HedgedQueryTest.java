@@ -1,0 +1,88 @@
+package io.culver.mailbox.grpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.mailbox.search.TextSearch.Answer;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.ModSeq;
+import io.culver.model.probe.SecondRequests;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+@Tag("slow")
+@Timeout(60)
+class HedgedQueryTest {
+    private static final Answer OWN = answer(1);
+    private static final Answer SCANNED = answer(2);
+    private static final Answer OTHER = answer(3);
+
+    private final SecondRequests budget = new SecondRequests();
+    private final CountDownLatch released = new CountDownLatch(1);
+    private final CountDownLatch cancelled = new CountDownLatch(1);
+
+    private static Answer answer(long seq) {
+        return new Answer(List.of(), new ModSeq(seq));
+    }
+
+    private Answer late() throws InterruptedException {
+        try {
+            released.await();
+            return OWN;
+        } catch (InterruptedException stopped) {
+            cancelled.countDown();
+            throw stopped;
+        }
+    }
+
+    private Answer refusing() {
+        released.countDown();
+        throw new MailException(MailError.UNAVAILABLE, "Search index has no usable copy");
+    }
+
+    @Test
+    void aScanAnswersForALateNodeWhoseCallIsThenCancelled() throws InterruptedException {
+        assertEquals(
+                SCANNED,
+                new HedgedQuery(this::late, () -> Optional.of(SCANNED), () -> OTHER)
+                        .run(budget, Duration.ZERO));
+        cancelled.await();
+    }
+
+    @Test
+    void theOtherNodeAnswersIfNoScanCan() {
+        assertEquals(
+                OTHER,
+                new HedgedQuery(this::late, Optional::empty, () -> OTHER)
+                        .run(budget, Duration.ZERO));
+    }
+
+    @Test
+    void theLateNodeIsAwaitedIfNoSecondSourceAnswers() {
+        assertEquals(
+                OWN,
+                new HedgedQuery(this::late, Optional::empty, this::refusing)
+                        .run(budget, Duration.ZERO));
+    }
+
+    @Test
+    void withoutBudgetNoSecondSourceIsAsked() {
+        assertTrue(Stream.generate(budget::trySpend).anyMatch(hasOne -> !hasOne));
+        Callable<Answer> slow = () -> released.await(2, TimeUnit.SECONDS) ? OTHER : OWN;
+        assertEquals(
+                OWN,
+                new HedgedQuery(slow, () -> Optional.of(SCANNED), () -> OTHER)
+                        .run(budget, Duration.ZERO));
+    }
+}

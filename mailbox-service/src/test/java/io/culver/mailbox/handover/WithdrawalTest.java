@@ -1,0 +1,130 @@
+package io.culver.mailbox.handover;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+
+import io.culver.proto.routing.NodeCondition;
+import io.culver.proto.routing.Weight;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Nodes that know each other's weights at once, and each other's reports a tick later. */
+class WithdrawalTest {
+    private static final int FAILS = 5000;
+
+    private final List<OwnWeight> weights = new ArrayList<>();
+    private final List<Withdrawal> nodes = new ArrayList<>();
+    private final List<Integer> rejoined = new ArrayList<>();
+    private int mostOut;
+
+    private void start(int count) {
+        for (int i = 0; i < count; i++) {
+            int number = i;
+            var weight = new OwnWeight();
+            weight.set(Weight.FULL);
+            weights.add(weight);
+            nodes.add(new Withdrawal(weight, () -> rejoined.add(number)));
+        }
+    }
+
+    private Withdrawal.Peer seen(int node) {
+        var condition =
+                new NodeCondition(
+                        Duration.ZERO, nodes.get(node).condition(), Map.of(), Optional.empty());
+        return new Withdrawal.Peer(weights.get(node).current(), condition);
+    }
+
+    /**
+     * Returns the weights afterwards. Nodes without a delay report nothing, as those before 0.7.
+     */
+    @CanIgnoreReturnValue
+    private List<Integer> tick(int count, int... millis) {
+        for (int i = 0; i < count; i++) {
+            List<Withdrawal.Peer> all =
+                    IntStream.range(0, nodes.size()).mapToObj(this::seen).toList();
+            for (int node = 0; node < millis.length; node++) {
+                List<Withdrawal.Peer> others = new ArrayList<>(all);
+                others.remove(node);
+                nodes.get(node).tick(Duration.ofMillis(millis[node]), others);
+            }
+            mostOut =
+                    Math.max(
+                            mostOut,
+                            (int)
+                                    weights.stream()
+                                            .filter(it -> it.current().isPassedOver())
+                                            .count());
+        }
+        return weights.stream().map(it -> it.current().percent()).toList();
+    }
+
+    private void startThree() {
+        start(3);
+        tick(30, 1, 1, 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1000, FAILS})
+    void aSickNodeGivesUpItsWeightAndReturnsByJoining(int millis) {
+        startThree();
+        assertEquals(List.of(100, 0, 100), tick(5, 1, millis, 1));
+        weights.get(1).set(Weight.FULL); // as a join that was under way
+        assertEquals(Weight.PASSED_OVER, weights.get(1).current());
+
+        tick(20, 1, 1, 1);
+        assertEquals(Weight.NONE, weights.get(1).current());
+        assertEquals(List.of(1), rejoined);
+    }
+
+    @Test
+    void nobodyMovesWhileAllAreSlowOrAfterAnOutage() {
+        startThree();
+        tick(2, FAILS, 1, 1);
+        tick(60, FAILS, FAILS, FAILS);
+        tick(60, 1, FAILS, FAILS);
+        tick(5, 1, 1, FAILS);
+        tick(60, 1500, 1500, 1500);
+        assertEquals(0, mostOut);
+    }
+
+    @Test
+    void aWithdrawnNodeRegainsItsWeightAtOnceInAnOutageOfAll() {
+        startThree();
+        tick(30, 1, FAILS, 1);
+        assertEquals(List.of(100, 100, 100), tick(2, FAILS, FAILS, FAILS));
+    }
+
+    @Test
+    void aNodeThatWaitsToReturnMakesRoomForOneThatFails() {
+        startThree();
+        tick(30, 1, FAILS, 1);
+        tick(2, 1, 1, 1);
+        assertEquals(List.of(100, 100, 0), tick(6, 1, 1, FAILS));
+        assertEquals(1, mostOut);
+    }
+
+    @Test
+    void aNodeStaysIfTheOthersReportNothing() {
+        start(3);
+        assertEquals(List.of(100, 100, 100), tick(60, FAILS));
+    }
+
+    @Test
+    void aWithdrawnNodeThatStopsDoesNotReturn() {
+        startThree();
+        tick(30, 1, FAILS, 1);
+        var _ = weights.get(1).beginLeaving();
+        tick(60, 1, 1, 1);
+        assertEquals(new Weight(0, true), weights.get(1).current());
+    }
+}

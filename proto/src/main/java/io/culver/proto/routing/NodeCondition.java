@@ -1,0 +1,32 @@
+package io.culver.proto.routing;
+
+import io.culver.model.probe.Delays;
+import io.culver.model.probe.Slowness;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What this process has learnt of a ready node by probing it.
+ *
+ * @param delay how long the node takes to answer a probe
+ * @param store absent for search nodes, for nodes before 0.7, and while the node does not answer
+ * @param avoided the nodes that its callers avoid, each with one of these callers
+ * @param clockOffset how far its clock is ahead of this process's
+ */
+public record NodeCondition(
+        Duration delay,
+        Optional<StoreCondition> store,
+        Map<String, String> avoided,
+        Optional<Duration> clockOffset) {
+    /** The store's delay. A store without a report counts as one that fails. */
+    public Duration storeDelay() {
+        return store.map(StoreCondition::delay).orElse(Delays.FAILED);
+    }
+
+    /** Whether the node has reported that its store fails. */
+    public boolean hasFailingStore() {
+        return store.isPresent() && Slowness.isFailing(storeDelay());
+    }
+}

@@ -1,0 +1,159 @@
+package io.culver.proto.routing;
+
+import io.culver.model.probe.Delays;
+import io.culver.model.probe.Slowness;
+import io.culver.proto.log.LogText;
+import io.culver.proto.mailbox.v1.ProbeRequest;
+import io.culver.proto.mailbox.v1.ProbeResponse;
+import io.culver.proto.mailbox.v1.ProbesGrpc;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
+
+/**
+ * The gRPC service {@code culver.mailbox.v1.Probes}. Its methods run on the threads of the network
+ * and never block, so a node that is busy with a costly account does not seem sick. Thread-safe.
+ */
+public final class ProbeService extends ProbesGrpc.ProbesImplBase {
+    /** More than any service has. */
+    private static final int NODES = 1_000;
+
+    private static final int NAME_LENGTH = 255;
+
+    /** A caller that has been silent for this long is ignored. */
+    private static final long FRESH_NANOS = Slowness.TICK.toNanos() * Delays.WINDOW;
+
+    private final InstantSource clock;
+
+    private final Set<Prober> streams = ConcurrentHashMap.newKeySet();
+    private volatile Map<String, String> avoided = Map.of();
+    private volatile Optional<StoreCondition> store = Optional.empty();
+    private volatile boolean isClosed;
+
+    /**
+     * What a caller has reported.
+     *
+     * @param name its role, and the name of its machine or pod
+     * @param clockOffset how far its clock is ahead of this node's
+     * @param leastDelay of its probes of its fastest node
+     * @param avoided the nodes that it cannot reach, or passes over
+     */
+    public record Report(
+            String name,
+            Optional<Duration> clockOffset,
+            Duration leastDelay,
+            List<String> avoided) {}
+
+    public ProbeService(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /** The last report of each caller. */
+    public List<Report> callers() {
+        long now = System.nanoTime();
+        return streams.stream().flatMap(it -> it.report(now).stream()).toList();
+    }
+
+    /** Prepares the next responses, and {@link #avoided}. A mailbox node calls this once a tick. */
+    public void tick(Optional<StoreCondition> own) {
+        store = own;
+        Map<String, String> all = new HashMap<>();
+        for (Report caller : callers()) {
+            caller.avoided.forEach(
+                    node -> all.merge(node, caller.name, BinaryOperator.minBy(String::compareTo)));
+        }
+        avoided = Map.copyOf(all);
+    }
+
+    /** The nodes that callers of this node avoid, each with one of these callers. */
+    public Map<String, String> avoided() {
+        return avoided;
+    }
+
+    @Override
+    public StreamObserver<ProbeRequest> probe(StreamObserver<ProbeResponse> responses) {
+        var stream = new Prober((ServerCallStreamObserver<ProbeResponse>) responses);
+        stream.responses.setOnCancelHandler(() -> streams.remove(stream));
+        streams.add(stream);
+        if (isClosed) {
+            stream.onCompleted();
+        }
+        return stream;
+    }
+
+    /** Ends all streams, for which a stopping server would wait. */
+    public void close() {
+        isClosed = true;
+        streams.forEach(Prober::onCompleted);
+    }
+
+    private ProbeResponse answer(ProbeRequest request) {
+        var response =
+                ProbeResponse.newBuilder()
+                        .setNumber(request.getNumber())
+                        .setTimeMillis(clock.millis())
+                        .setPadding(request.getPadding());
+        store.ifPresent(it -> response.setStore(it.encode()));
+        avoided.forEach(
+                (node, caller) -> response.addAvoidedBuilder().setNode(node).setCaller(caller));
+        return response.build();
+    }
+
+    private Report decode(ProbeRequest request) {
+        return new Report(
+                LogText.of(request.getCaller(), NAME_LENGTH),
+                Optional.of(request.getTimeMillis())
+                        .filter(it -> it > 0)
+                        .map(it -> Duration.ofMillis(it - clock.millis())),
+                Duration.ofMillis(Integer.toUnsignedLong(request.getLeastDelayMillis())),
+                request.getAvoidedNodesList().stream()
+                        .limit(NODES)
+                        .map(it -> LogText.of(it, NAME_LENGTH))
+                        .toList());
+    }
+
+    /** The probes of one caller. */
+    private final class Prober implements StreamObserver<ProbeRequest> {
+        private final ServerCallStreamObserver<ProbeResponse> responses;
+        private Optional<Report> report = Optional.empty();
+        private long received;
+
+        Prober(ServerCallStreamObserver<ProbeResponse> responses) {
+            this.responses = responses;
+        }
+
+        synchronized Optional<Report> report(long now) {
+            return report.filter(_ -> now - received < FRESH_NANOS);
+        }
+
+        @Override
+        public synchronized void onNext(ProbeRequest request) {
+            report = Optional.of(decode(request));
+            received = System.nanoTime();
+            if (streams.contains(this) && responses.isReady()) {
+                responses.onNext(answer(request));
+            }
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            streams.remove(this);
+        }
+
+        @Override
+        public synchronized void onCompleted() {
+            if (streams.remove(this)) {
+                responses.onCompleted();
+            }
+        }
+    }
+}

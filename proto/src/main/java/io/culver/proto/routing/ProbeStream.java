@@ -1,0 +1,146 @@
+package io.culver.proto.routing;
+
+import com.google.protobuf.ByteString;
+
+import io.culver.model.probe.Delays;
+import io.culver.model.probe.Slowness;
+import io.culver.proto.mailbox.v1.ProbeRequest;
+import io.culver.proto.mailbox.v1.ProbeResponse;
+import io.culver.proto.mailbox.v1.ProbesGrpc;
+import io.grpc.Channel;
+import io.grpc.Context;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Probes one node while it is connected. Confined to the channel's synchronization context, except
+ * for the responses.
+ *
+ * <p>A node before 0.7 ends each stream at once, as it lacks the service. That shows its delay,
+ * too.
+ */
+final class ProbeStream {
+    /** A response that is older says nothing about the present. */
+    private static final long FRESH_NANOS = Slowness.TICK.toNanos() * Delays.WINDOW;
+
+    /** A link of 80 KB/s needs a noticeable time to carry this there and back. */
+    private static final ByteString PADDING = ByteString.copyFrom(new byte[8 * 1024]);
+
+    private final Channel node;
+    private final Optional<InstantSource> clock;
+    private final Delays delays = new Delays();
+
+    /** Not the current context: that may belong to any call, and would end the stream with it. */
+    private final Context.CancellableContext context = Context.ROOT.withCancellation();
+
+    private volatile Optional<Received> last = Optional.empty();
+    private @Nullable Call call;
+
+    private record Received(ProbeResponse response, long time, Optional<Duration> clockOffset) {}
+
+    ProbeStream(Channel node, Optional<InstantSource> clock) {
+        this.clock = clock;
+        this.node = node;
+    }
+
+    void send(ProbeRequest.Builder request, boolean isPassedOver) {
+        long number = delays.begin(System.nanoTime());
+        Call open = call;
+        if (open == null || open.hasEnded) {
+            open = new Call(number);
+            call = open;
+            open.start();
+        }
+        open.send(
+                request.setNumber(number)
+                        .setPadding(isPassedOver ? PADDING : ByteString.EMPTY)
+                        .build());
+    }
+
+    NodeCondition condition() {
+        long now = System.nanoTime();
+        Optional<Received> fresh = last.filter(it -> now - it.time < FRESH_NANOS);
+        ProbeResponse response =
+                fresh.map(Received::response).orElseGet(ProbeResponse::getDefaultInstance);
+        Map<String, String> avoided = new HashMap<>();
+        response.getAvoidedList().forEach(it -> avoided.put(it.getNode(), it.getCaller()));
+        return new NodeCondition(
+                delays.median(now),
+                response.hasStore()
+                        ? Optional.of(StoreCondition.decode(response.getStore()))
+                        : Optional.empty(),
+                Map.copyOf(avoided),
+                // A late response has an old time.
+                fresh.flatMap(Received::clockOffset)
+                        .filter(_ -> !Slowness.isFailing(delays.median(now))));
+    }
+
+    void close() {
+        context.close();
+    }
+
+    /** One gRPC call. Its end answers the probes that it has left open. */
+    private final class Call implements StreamObserver<ProbeResponse> {
+        private final long first;
+        private volatile long newest;
+        private volatile boolean hasEnded;
+        private @Nullable ClientCallStreamObserver<ProbeRequest> requests;
+
+        Call(long first) {
+            this.first = first;
+            newest = first;
+        }
+
+        void start() {
+            context.run(() ->
+                    requests =
+                            (ClientCallStreamObserver<ProbeRequest>)
+                                    ProbesGrpc.newStub(node).probe(this));
+        }
+
+        void send(ProbeRequest request) {
+            newest = request.getNumber();
+            // Probes of a node that reads nothing must not pile up here.
+            if (request.getNumber() == first || Objects.requireNonNull(requests).isReady()) {
+                Objects.requireNonNull(requests).onNext(request);
+            }
+        }
+
+        @Override
+        public void onNext(ProbeResponse response) {
+            long now = System.nanoTime();
+            delays.answered(response.getNumber(), now);
+            last =
+                    Optional.of(
+                            new Received(
+                                    response,
+                                    now,
+                                    clock.map(it ->
+                                            Duration.ofMillis(
+                                                    response.getTimeMillis() - it.millis()))));
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            onCompleted();
+        }
+
+        @Override
+        public void onCompleted() {
+            hasEnded = true;
+            long now = System.nanoTime();
+            for (long it = Math.max(first, newest - Delays.WINDOW); it <= newest; it++) {
+                delays.answered(it, now);
+            }
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package io.culver.proto.routing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Neighbour;
+import io.culver.model.OpId;
+import io.culver.proto.GrpcErrors;
+import io.culver.proto.client.Backoff;
+import io.culver.proto.client.Calls;
+import io.culver.proto.search.v1.AdvanceRequest;
+import io.culver.proto.search.v1.AdvanceResponse;
+import io.culver.proto.search.v1.SearchGrpc;
+import io.culver.proto.server.Unary;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.stub.StreamObserver;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/** A caller with two nodes that answer probes, and refuse calls as a test wants. */
+@Tag("slow")
+@Timeout(120)
+class ProbedNodesTest {
+    private static final AccountId ACCOUNT = new AccountId(new UUID(1, 2));
+
+    private final TestNodes nodes = new TestNodes();
+    private final Map<String, ProbeService> probes = new HashMap<>();
+    private final Map<String, MailException> refusals = new ConcurrentHashMap<>();
+    private final Set<String> hanging = ConcurrentHashMap.newKeySet();
+    private final List<String> called = new CopyOnWriteArrayList<>();
+    private final Semaphore ticks = new Semaphore(0);
+    private final Calls calls =
+            new Calls(
+                    () -> new OpId(UUID.randomUUID()),
+                    new Backoff(_ -> {}, new Random(1), () -> {}));
+    private Nodes caller;
+    private String own;
+    private String other;
+
+    private void start(String name) throws IOException {
+        var answers = new ProbeService(InstantSource.system());
+        answers.tick(Optional.of(new StoreCondition(Duration.ZERO, false)));
+        probes.put(name, answers);
+        var search =
+                new SearchGrpc.SearchImplBase() {
+                    @Override
+                    public void advance(
+                            AdvanceRequest request, StreamObserver<AdvanceResponse> response) {
+                        called.add(name);
+                        if (refusals.containsKey(name)) {
+                            response.onError(GrpcErrors.toStatus(refusals.get(name)));
+                        } else {
+                            Unary.answer(response, AdvanceResponse.getDefaultInstance());
+                        }
+                    }
+                };
+        nodes.start(name, search, () -> ServerInterceptors.intercept(answers, new Hanging(name)));
+    }
+
+    /** Drops the responses of a node while it hangs. */
+    private final class Hanging implements ServerInterceptor {
+        private final String name;
+
+        Hanging(String name) {
+            this.name = name;
+        }
+
+        @Override
+        public <Q, R> ServerCall.Listener<Q> interceptCall(
+                ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+            var dropping =
+                    new SimpleForwardingServerCall<Q, R>(call) {
+                        @Override
+                        public void sendMessage(R message) {
+                            if (!hanging.contains(name)) {
+                                super.sendMessage(message);
+                            }
+                        }
+                    };
+            return next.startCall(dropping, headers);
+        }
+    }
+
+    private void await(BooleanSupplier condition) throws InterruptedException {
+        while (!condition.getAsBoolean()) {
+            ticks.acquire();
+        }
+    }
+
+    private boolean allReport(Predicate<NodeCondition> wanted) {
+        return caller.ring().conditions().values().stream().filter(wanted).count() == 2;
+    }
+
+    @BeforeEach
+    void connect() throws IOException, InterruptedException {
+        List<String> names = List.of("a-" + UUID.randomUUID(), "b-" + UUID.randomUUID());
+        for (String name : names) {
+            start(name);
+        }
+        caller = nodes.to(names.getFirst(), names.getLast());
+        caller.ring().listenToProbes(ticks::release);
+        await(() -> allReport(it -> it.store().isPresent()));
+        own = caller.ring().nodeOf(ACCOUNT).orElseThrow();
+        other = names.get(1 - names.indexOf(own));
+    }
+
+    @AfterEach
+    void stop() {
+        nodes.close();
+    }
+
+    private void call() {
+        calls.read(() ->
+                SearchGrpc.newBlockingStub(caller.of(ACCOUNT))
+                        .advance(AdvanceRequest.getDefaultInstance()));
+    }
+
+    @Test
+    void aCallThatFailsForTheStoreIsRepeatedAtTheNextNode() {
+        refusals.put(own, Neighbour.STORE.failure());
+        call();
+        assertEquals(List.of(own, other), called);
+    }
+
+    @Test
+    void noOtherRefusalIsRepeatedElsewhere() {
+        List<MailException> all =
+                List.of(
+                        new MailException(
+                                MailError.UNAVAILABLE, "The server is busy", Duration.ofSeconds(1)),
+                        new MailException(MailError.UNAVAILABLE, "Too many logins at the moment"),
+                        new MailException(MailError.AUTHENTICATION_FAILED, "wrong password"));
+        for (MailException refusal : all) {
+            refusals.put(own, refusal);
+            assertThrows(MailException.class, this::call);
+        }
+        assertEquals(Set.of(own), Set.copyOf(called));
+    }
+
+    @Test
+    void noCallIsRepeatedElsewhereIfTheStoreIsSlowThereToo() throws InterruptedException {
+        probes.values()
+                .forEach(it ->
+                        it.tick(Optional.of(new StoreCondition(Duration.ofSeconds(2), false))));
+        await(() -> allReport(it -> it.storeDelay().isPositive()));
+        refusals.put(own, Neighbour.STORE.failure());
+        assertThrows(MailException.class, this::call);
+        assertEquals(Set.of(own), Set.copyOf(called));
+    }
+
+    @Test
+    void aSecondRequestGoesToTheNextNode() {
+        nodes.ask(caller.secondOf(ACCOUNT), ACCOUNT);
+        assertEquals(List.of(other), called);
+    }
+
+    @Test
+    void aNodeThatHangsIsPassedOverButStillCountsAsReady() throws InterruptedException {
+        hanging.add(own);
+        await(() -> caller.ring().routes().passedOver().equals(Set.of(own)));
+        call();
+        assertEquals(List.of(other), called);
+        assertEquals(Set.of(own, other), caller.ring().ready());
+        await(() -> probes.get(other).callers().getFirst().avoided().equals(List.of(own)));
+    }
+}
