@@ -3,6 +3,9 @@ package io.culver.faults.nemesis;
 import io.culver.testkit.BriefJvm;
 import io.culver.testkit.ClassArchive;
 import io.culver.testkit.ThreadDump;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -13,12 +16,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One process of the cluster. It can be started, killed and paused repeatedly and keeps its data.
  */
-final class ClusterProcess implements AutoCloseable {
+public final class ClusterProcess implements AutoCloseable {
     private static final int ATTEMPTS = 10;
     private static final int TAIL_LINES = 10;
     private static final String HEAP = "-Xmx400m";
@@ -34,6 +36,7 @@ final class ClusterProcess implements AutoCloseable {
     private final Path log;
     private final Thread endWithTheJvm = new Thread(this::end, "end-of-a-process");
     private Optional<Path> checkout = Optional.empty(); // of another version to run
+    private List<String> jvmOptions = List.of();
     private int starts;
     private @Nullable Process process; // null before the first start
 
@@ -59,8 +62,16 @@ final class ClusterProcess implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(endWithTheJvm);
     }
 
+    /** A process without a limit of memory, which finds other hosts in this file. */
+    public static ClusterProcess withHosts(
+            String name, InetSocketAddress address, Path data, Path hosts, List<String> arguments) {
+        var process = new ClusterProcess(name, address, data, Optional.empty(), arguments);
+        process.jvmOptions = List.of("-Djdk.net.hosts.file=" + hosts);
+        return process;
+    }
+
     /** Selects the checkout whose version the next start runs; if absent, it runs this version. */
-    void use(Optional<Path> version) {
+    public void use(Optional<Path> version) {
         checkout = version;
     }
 
@@ -72,7 +83,10 @@ final class ClusterProcess implements AutoCloseable {
         command.add(checkout.get().resolve("culver").toString());
         command.addAll(arguments);
         var program = new ProcessBuilder(command);
-        program.environment().put("CULVER_JAVA_OPTS", heap + " " + BriefJvm.TEXT);
+        program.environment()
+                .put(
+                        "CULVER_JAVA_OPTS",
+                        heap + " " + BriefJvm.TEXT + " " + String.join(" ", jvmOptions));
         return program;
     }
 
@@ -81,6 +95,7 @@ final class ClusterProcess implements AutoCloseable {
         memoryLimit.ifPresent(group -> command.addAll(group.command()));
         List<String> options = new ArrayList<>(BriefJvm.OPTIONS);
         options.addAll(List.of(heap, "-XX:+ExitOnOutOfMemoryError"));
+        options.addAll(jvmOptions);
         command.addAll(ClassArchive.command(options));
         command.addAll(arguments);
         return command;
@@ -98,7 +113,7 @@ final class ClusterProcess implements AutoCloseable {
         return address.getPort();
     }
 
-    Path data() {
+    public Path data() {
         return data;
     }
 
@@ -111,7 +126,7 @@ final class ClusterProcess implements AutoCloseable {
     }
 
     /** Starts the process without waiting for it. */
-    void launch() throws IOException {
+    public void launch() throws IOException {
         launchWith(HEAP);
     }
 
@@ -130,7 +145,7 @@ final class ClusterProcess implements AutoCloseable {
     }
 
     /** Waits until the process has reported that it is ready once for each start. */
-    void await() throws IOException, InterruptedException {
+    public void await() throws IOException, InterruptedException {
         long end = System.nanoTime() + START.toNanos();
         while (timesReady() < starts) {
             if (System.nanoTime() > end || process == null || !process.isAlive()) {
@@ -164,7 +179,7 @@ final class ClusterProcess implements AutoCloseable {
      * Starts the stopped process again and waits until it is ready. Like a supervisor, it starts
      * the process again if it exits because another service is not available yet.
      */
-    void restart() throws IOException, InterruptedException {
+    public void restart() throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
                 starts = Math.toIntExact(timesReady());
