@@ -15,6 +15,7 @@ import io.culver.proto.mailbox.v1.ListMovingRequest;
 import io.culver.proto.mailbox.v1.ListMovingResponse;
 import io.culver.proto.mailbox.v1.NameStoreRequest;
 import io.culver.proto.mailbox.v1.NameStoreResponse;
+import io.culver.proto.mailbox.v1.NodeNames;
 import io.culver.proto.mailbox.v1.NodeWeight;
 import io.culver.proto.mailbox.v1.PreloadRequest;
 import io.culver.proto.mailbox.v1.PreloadResponse;
@@ -62,6 +63,7 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
         this.accounts = accounts;
         this.ring = ring;
         ring.listenToTooOld(weight::repeat);
+        ring.listen(weight::repeat);
     }
 
     /** The service, which knows the connection of each call. */
@@ -92,6 +94,7 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
                             .setLeaving(weight.isLeaving() || weight.isPassedOver())
                             .setWithdrawn(weight.isPassedOver())
                             .addAllTooOld(ring.tooOld())
+                            .setAccepted(NodeNames.newBuilder().addAllNames(ring.ready()))
                             .build());
         }
 

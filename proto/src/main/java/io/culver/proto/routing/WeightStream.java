@@ -9,7 +9,6 @@ import io.grpc.LoadBalancer;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -32,7 +31,7 @@ final class WeightStream implements StreamObserver<NodeWeight> {
 
     private boolean hasWeight;
     private boolean mayBeTooOld;
-    private List<String> reportedTooOld = List.of();
+    private NodeWeight last = NodeWeight.getDefaultInstance();
 
     WeightStream(
             Channel node,
@@ -75,7 +74,12 @@ final class WeightStream implements StreamObserver<NodeWeight> {
     }
 
     boolean reportsTooOld(String other) {
-        return reportedTooOld.contains(other);
+        return last.getTooOldList().contains(other);
+    }
+
+    /** Whether the node has judged other nodes, but not this one yet. */
+    boolean withholds(String other) {
+        return last.hasAccepted() && !last.getAccepted().getNamesList().contains(other);
     }
 
     private void open() {
@@ -98,7 +102,7 @@ final class WeightStream implements StreamObserver<NodeWeight> {
                                 Math.clamp(message.getPercent(), 0, 100), message.getLeaving());
         whileOpen(() -> {
             hasWeight = true;
-            reportedTooOld = message.getTooOldList();
+            last = message;
             listener.accept(weight);
         });
     }

@@ -9,6 +9,7 @@ import io.culver.proto.mailbox.v1.ExpandGroupResponse;
 import io.culver.proto.mailbox.v1.FollowWeightRequest;
 import io.culver.proto.mailbox.v1.LeaveRequest;
 import io.culver.proto.mailbox.v1.LeaveResponse;
+import io.culver.proto.mailbox.v1.NodeNames;
 import io.culver.proto.mailbox.v1.NodeWeight;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.mailbox.v1.TakesSlicesRequest;
@@ -18,6 +19,13 @@ import io.culver.proto.model.v1.ModelProto;
 import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -28,11 +36,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A mailbox node that is too old gets no calls. {@code TooOldNodeIT} tries the real releases. */
 class ReleaseProbeTest {
@@ -157,6 +160,32 @@ class ReleaseProbeTest {
         ring.awaitFirstAnswers(Duration.ofMinutes(1));
 
         assertEquals(isRecent ? List.of() : List.of(node), ring.tooOld());
+    }
+
+    /**
+     * Until the witness reports that the node is too old, the node would let a suspended user in.
+     */
+    @Test
+    void withTlsAFrontEndWaitsUntilAnotherNodeHasJudgedANodeInDoubt()
+            throws IOException, InterruptedException {
+        usesTls = true;
+        String witness = "b-" + UUID.randomUUID();
+        BlockingQueue<StreamObserver<NodeWeight>> streams = new LinkedBlockingQueue<>();
+        nodes.start(node, fourthOrFifth());
+        nodes.start(witness, TestNodes.weights(streams::add));
+        Ring ring =
+                nodes.to(it -> introduced(Nodes.weightedRing(it), "frontend-imap"), node, witness)
+                        .ring();
+        ring.listen(changes::release);
+        ring.listenToWeights(changes::release);
+        StreamObserver<NodeWeight> stream = streams.take();
+        var report = NodeWeight.newBuilder().setPercent(100);
+
+        stream.onNext(report.setAccepted(NodeNames.newBuilder().addNames(witness)).build());
+        await(ring, Map.of(node, new Weight(0, true), witness, Weight.FULL));
+
+        stream.onNext(report.setAccepted(NodeNames.newBuilder().addNames(node)).build());
+        await(ring, Map.of(node, Weight.FULL, witness, Weight.FULL));
     }
 
     @Test

@@ -114,15 +114,19 @@ public final class HealthCheck {
                         .flatMap(it -> Stream.of(ProcessRole.values()).map(role -> count(role, it)))
                         .filter(it -> it.present() < it.expected())
                         .toList();
+        boolean hasTooOld = tooOld(ProcessRole.MAILBOX).findAny().isPresent();
         boolean isDoubtful = !ofRoles.isEmpty() && roster.filter(Roster::isComplete).isEmpty();
         // This node calls the search nodes, so it knows them even if nobody has found it.
         ofRoles.stream()
-                .filter(it -> !isDoubtful || it.part().equals("search"))
+                .filter(it ->
+                        !isDoubtful
+                                || it.part().equals("search")
+                                || (hasTooOld && it.part().equals("mailbox")))
                 .forEach(faults::add);
         faults.sort(Comparator.comparing(it -> !isOutage(it)));
         List<Symptom> found = symptoms.find();
         return new Health(
-                verdict(faults, found, isDoubtful),
+                verdict(faults, found, isDoubtful && !hasTooOld),
                 faults,
                 roster.map(HealthCheck::processes).orElse(List.of()),
                 found,
@@ -178,8 +182,8 @@ public final class HealthCheck {
         // Such a node connects long before it serves.
         int present =
                 Math.min(connected, ring(role).map(it -> it.ready().size()).orElse(connected));
-        if (role == ProcessRole.SEARCH && !roster.isComplete()) {
-            present = process.search().ring().ready().size();
+        if (ring(role).isPresent() && !roster.isComplete()) {
+            present = ring(role).orElseThrow().ready().size();
         }
         List<Roster.Loss> losses =
                 roster.losses().stream()
