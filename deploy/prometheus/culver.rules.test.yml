@@ -376,3 +376,41 @@ tests:
             exp_annotations:
               summary: "Search indexes keep the text of deleted mail at a"
               runbook: docs/operating/repair.md#late-or-failing-rounds
+  - name: users who wait are critical, but slow searches are not
+    interval: 1m
+    input_series:
+      - {series: 'imap_command_seconds_count{job="culver", command="SELECT"}', values: '0+100x20'}
+      - {series: 'imap_command_seconds_bucket{job="culver", command="SELECT", le="1.0"}', values: '0+99x10 1050+60x9'}
+      - {series: 'imap_command_seconds_count{job="culver", command="SEARCH"}', values: '0+100x20'}
+      - {series: 'imap_command_seconds_bucket{job="culver", command="SEARCH", le="1.0"}', values: '0x20'}
+    alert_rule_test:
+      - {alertname: CulverUsersWait, eval_time: 10m, exp_alerts: []}
+      - alertname: CulverUsersWait
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: culver}
+            exp_annotations:
+              summary: A tenth of the short commands or deliveries take seconds
+              runbook: docs/operating/repair.md#culver-is-slow
+  - name: a slow part and a wrong clock are named once, whichever nodes report them
+    interval: 1m
+    input_series:
+      - {series: 'culver_cluster_symptom{job="culver", instance="a", kind="slow", part="mailbox", name="b:7143"}', values: '1x10'}
+      - {series: 'culver_cluster_symptom{job="culver", instance="b", kind="avoided", part="mailbox", name="b:7143"}', values: '1x10'}
+      - {series: 'culver_cluster_symptom{job="culver", instance="a", kind="clock", part="search", name="s:7145"}', values: '1x10'}
+    alert_rule_test:
+      - {alertname: CulverPartSlow, eval_time: 2m, exp_alerts: []}
+      - alertname: CulverPartSlow
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver, part: mailbox, name: "b:7143"}
+            exp_annotations:
+              summary: "Slow, cut off or passed over: mailbox b:7143"
+              runbook: docs/operating/repair.md#culver-is-slow
+      - alertname: CulverClockWrong
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver, part: search, name: "s:7145"}
+            exp_annotations:
+              summary: "A clock differs from the others: search s:7145"
+              runbook: docs/operating/repair.md#culver-is-slow

@@ -34,6 +34,18 @@ groups:
         annotations:
           summary: "A tenth of the deliveries or lookups are deferred through the server"
           runbook: docs/operating/repair.md#users-are-not-served
+      # Only work that is short for each user, so that large downloads and searches do not count.
+      - alert: CulverUsersWait
+        expr: >-
+          sum by (job, namespace) (rate(imap_command_seconds_bucket{command=~"NOOP|SELECT|STATUS", le=~"1|1.0"}[2m]))
+          < 0.9 * sum by (job, namespace) (rate(imap_command_seconds_count{command=~"NOOP|SELECT|STATUS"}[2m]))
+          or sum by (job, namespace) (rate(lmtp_delivery_seconds_bucket{le="2.5"}[2m]))
+          < 0.9 * sum by (job, namespace) (rate(lmtp_delivery_seconds_count[2m]))
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: "A tenth of the short commands or deliveries take seconds"
+          runbook: docs/operating/repair.md#culver-is-slow
       - alert: CulverStoreAway
         expr: >-
           max by (job, namespace) (culver_store_responds) == 0
@@ -73,8 +85,24 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Users are served, but a part is missing: run 'culver cluster check'"
+          summary: "Users are served, but a part is missing or slow: run 'culver cluster check'"
           runbook: docs/operating/repair.md#missing-processes
+      - alert: CulverPartSlow
+        expr: >-
+          max by (job, namespace, part, name) (culver_cluster_symptom{kind!="clock"}) > 0
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "Slow, cut off or passed over: {{ $labels.part }} {{ $labels.name }}"
+          runbook: docs/operating/repair.md#culver-is-slow
+      - alert: CulverClockWrong
+        expr: >-
+          max by (job, namespace, part, name) (culver_cluster_symptom{kind="clock"}) > 0
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "A clock differs from the others: {{ $labels.part }} {{ $labels.name }}"
+          runbook: docs/operating/repair.md#culver-is-slow
       - alert: CulverHttpFails
         expr: >-
           sum by (job, namespace) (rate(culver_http_seconds_count{status=~"5.."}[2m]))
