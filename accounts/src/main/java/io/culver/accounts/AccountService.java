@@ -69,6 +69,7 @@ public final class AccountService implements AutoCloseable {
     private final Accounts accounts;
     private final Grants grants;
     private final Throttle throttle;
+    private final IdentitySources.Passwords ldap;
     private final RevokedLogins revoked;
     private final LoginHistory logins;
     private final LoginsByAccountId names;
@@ -121,6 +122,7 @@ public final class AccountService implements AutoCloseable {
         secondFactors = new SecondFactors(credentials, revoked::revoked, clock, random);
         actingUsers = new ActingUsers(credentials, revoked::revoked);
         ScramLogins scram = scram(config.scram(), node);
+        ldap = identities.passwords();
         throttle = new Throttle(node.otherNodes(), clock, random, node.meters());
         caches = caches(node);
         recipients = new Recipients(store, accounts, forms, identities, caches, clock);
@@ -358,5 +360,10 @@ public final class AccountService implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Sends no request. */
+    public boolean hasLdapFailed() {
+        return ldap.hasFailedLately();
     }
 }

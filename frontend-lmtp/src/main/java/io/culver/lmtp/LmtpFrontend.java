@@ -16,7 +16,6 @@ import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.dialogue.RuleStreams;
 import io.culver.proto.routing.Nodes;
 import io.micrometer.core.instrument.MeterRegistry;
-
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.protobuf.Descriptors.FileDescriptor;
-
 import io.culver.proto.mailbox.v1.AccountParts;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
 import io.culver.proto.mailbox.v1.AddToGroupRequest;
@@ -41,11 +40,6 @@ import io.culver.proto.storage.v1.LoginsProto;
 import io.culver.proto.storage.v1.ParcelProto;
 import io.culver.proto.storage.v1.ReceiversProto;
 import io.culver.proto.storage.v1.SortKeysProto;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +47,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Nodes of different versions understand each other. {@code contract.txt} records what released

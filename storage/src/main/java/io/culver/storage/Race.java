@@ -1,9 +1,7 @@
 package io.culver.storage;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-
 import io.culver.model.MailException;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -39,6 +39,14 @@ public record IdentitySources(
             return Set.of();
         }
 
+        /**
+         * Whether a request has failed in the last minute, and none has succeeded since. Sends
+         * none.
+         */
+        default boolean hasFailedLately() {
+            return false;
+        }
+
         /** Otherwise, {@link #entries} means nothing. */
         default boolean hasAllUsers() {
             return false;

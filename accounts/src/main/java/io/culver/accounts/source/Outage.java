@@ -29,6 +29,10 @@ public final class Outage {
         }
     }
 
+    public boolean isOn() {
+        return isAway.get();
+    }
+
     public void end() {
         if (isAway.get() && isAway.getAndSet(false)) {
             log.atInfo().addKeyValue("system", system).log("Identity source responds again");

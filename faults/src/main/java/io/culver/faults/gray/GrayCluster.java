@@ -7,7 +7,6 @@ import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.cassandra.CommitLogSync;
 import io.culver.testkit.cassandra.NodeSetting;
 import io.culver.testkit.net.ReservedPort;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

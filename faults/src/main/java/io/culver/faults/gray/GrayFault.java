@@ -2,7 +2,6 @@ package io.culver.faults.gray;
 
 import io.culver.node.admin.cluster.Health;
 import io.culver.node.admin.cluster.Symptom;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -15,7 +14,7 @@ enum GrayFault {
     SEARCH_HANGING(".* to search-1", Sickness.HANGING, "search node search-1"),
     FRONT_END_CUT_OFF(
             GrayCluster.IMAP + " to mailbox-1", Sickness.SILENT, "mailbox node mailbox-1"),
-    FIRST_BUCKET_TRICKLING("bucket-1", Sickness.TRICKLING, ""),
+    FIRST_BUCKET_TRICKLING("bucket-1", Sickness.TRICKLING, "bucket"),
     ALL_STORES_SLOW(".* to store", Sickness.SLOW, "mailbox node", Work.values()),
     ALL_STORES_CUT(".* to store", Sickness.CUT, "store", Work.values()),
     MAILBOX_HANGING(".* to mailbox-2", Sickness.HANGING, "mailbox node mailbox-2"),
@@ -44,7 +43,7 @@ enum GrayFault {
             Work.OLD_MAIL,
             Work.LDAP_LOGIN),
     SECOND_BUCKET_HANGING("bucket-2", Sickness.HANGING, ""),
-    LDAP_HANGING("ldap", Sickness.HANGING, "", Work.LDAP_LOGIN),
+    LDAP_HANGING("ldap", Sickness.HANGING, "ldap", Work.LDAP_LOGIN),
     RELAY_HANGING("relay", Sickness.HANGING, "", Work.REDIRECT),
     WEBHOOK_HANGING("webhook", Sickness.HANGING, ""),
     CASSANDRA_NODE_LATE("cassandra-2", Sickness.LATE, "cassandra node 127.0.31.2");

@@ -2,7 +2,6 @@ package io.culver.faults.gray;
 
 import io.culver.faults.gray.LightLoad.Attempt;
 import io.culver.node.admin.cluster.Health;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,6 +60,9 @@ record GrayOutcome(
         }
         if (fault.mustBeNamed() && named.isEmpty()) {
             found.add("the verdict does not name the part at each node");
+        }
+        if (fault.hitsOneMailboxNode() && verdicts.contains(Health.Verdict.DOWN)) {
+            found.add("a verdict says that users are not served");
         }
         if (mostPassedOver > (fault.hitsOneMailboxNode() ? 1 : 0)) {
             found.add("a sound mailbox node was passed over");

@@ -5,7 +5,6 @@ import io.culver.node.admin.cluster.CheckCluster;
 import io.culver.node.admin.cluster.Health;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.storage.Parallel;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,11 +5,9 @@ import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldif.LDIFException;
-
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.net.SmtpSink;
 import io.culver.testkit.net.WebhookServer;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,9 +1,7 @@
 package io.culver.faults.gray;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-
 import io.culver.testkit.net.ReservedPort;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;

@@ -16,7 +16,6 @@ import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.Pop3Client;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -3,9 +3,6 @@ package io.culver.faults.nemesis;
 import io.culver.testkit.BriefJvm;
 import io.culver.testkit.ClassArchive;
 import io.culver.testkit.ThreadDump;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -16,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One process of the cluster. It can be started, killed and paused repeatedly and keeps its data.

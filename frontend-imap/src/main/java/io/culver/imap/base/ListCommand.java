@@ -12,7 +12,6 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.ListedMailbox;
 import io.culver.model.SpecialUse;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,6 @@
 package io.culver.imap.base;
 
 import io.culver.imap.wire.ArgumentReader;
-
 import java.text.Normalizer;
 import java.util.Optional;
 

@@ -9,7 +9,6 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.NameForm;
 import io.culver.model.SpecialUse;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -6,7 +6,6 @@ import io.culver.model.MailboxName;
 import io.culver.model.NameForm;
 import io.culver.model.Right;
 import io.culver.model.SpecialUse;
-
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

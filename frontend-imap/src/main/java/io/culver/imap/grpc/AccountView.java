@@ -14,7 +14,6 @@ import io.culver.model.MessageRows;
 import io.culver.model.SearchCriteria;
 import io.culver.model.SearchedMailbox;
 import io.culver.model.UidSet;
-
 import java.util.List;
 import java.util.Optional;
 

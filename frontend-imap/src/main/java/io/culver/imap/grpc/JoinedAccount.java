@@ -29,7 +29,6 @@ import io.culver.model.SearchedMailbox;
 import io.culver.model.SpecialUse;
 import io.culver.model.login.Identity;
 import io.culver.model.login.SessionEndReason;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,7 +2,6 @@ package io.culver.imap.protocol;
 
 import io.culver.model.MailboxName;
 import io.culver.model.NameForm;
-
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;

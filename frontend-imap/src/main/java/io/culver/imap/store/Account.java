@@ -21,7 +21,6 @@ import io.culver.model.SearchedMailbox;
 import io.culver.model.SpecialUse;
 import io.culver.model.login.Identity;
 import io.culver.model.login.SessionEndReason;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -39,7 +39,6 @@ import io.culver.proto.trust.OriginHeader;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

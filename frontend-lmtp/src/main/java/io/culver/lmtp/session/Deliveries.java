@@ -2,7 +2,6 @@ package io.culver.lmtp.session;
 
 import static io.culver.lmtp.limits.LmtpLimits.REASON_LINE;
 import static io.culver.lmtp.limits.LmtpLimits.REASON_LINES;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.culver.lmtp.filter.FilterResult;
@@ -18,15 +17,13 @@ import io.culver.model.sieve.MailLines;
 import io.culver.proto.log.LogFacts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Adds messages to accounts, a limited number at a time for each mailbox node. Thread-safe. */
 public final class Deliveries implements AutoCloseable {

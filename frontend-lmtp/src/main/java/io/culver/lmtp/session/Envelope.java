@@ -2,7 +2,6 @@ package io.culver.lmtp.session;
 
 import io.culver.lmtp.protocol.MailAddress;
 import io.culver.lmtp.store.Recipient;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

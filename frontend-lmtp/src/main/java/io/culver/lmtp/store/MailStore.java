@@ -1,7 +1,6 @@
 package io.culver.lmtp.store;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-
 import io.culver.model.AccountId;
 import io.culver.model.FiledMessage;
 import io.culver.model.Flags;
@@ -11,7 +10,6 @@ import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
 import io.culver.model.Undelivered;
 import io.culver.model.sieve.FilterOffer;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

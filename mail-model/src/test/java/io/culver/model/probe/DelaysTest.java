@@ -3,9 +3,8 @@ package io.culver.model.probe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 
 class DelaysTest {
     private static final long SECOND = Duration.ofSeconds(1).toNanos();

@@ -6,7 +6,6 @@ import static io.culver.node.cut.Scene.Trait.NO_STATUS;
 import static io.culver.node.cut.Scene.Trait.UNSEEN;
 
 import io.culver.accounts.credential.OneTimeCode;
-
 import java.time.Duration;
 import java.util.List;
 

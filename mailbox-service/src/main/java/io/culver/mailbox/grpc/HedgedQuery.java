@@ -6,7 +6,6 @@ import io.culver.mailbox.work.Step;
 import io.culver.model.probe.SecondRequests;
 import io.culver.storage.Parallel;
 import io.culver.storage.Race;
-
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;

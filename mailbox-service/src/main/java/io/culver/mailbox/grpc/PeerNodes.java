@@ -1,7 +1,6 @@
 package io.culver.mailbox.grpc;
 
 import com.datastax.oss.driver.api.core.metadata.Node;
-
 import io.culver.accounts.grpc.GrpcThrottlePeers;
 import io.culver.accounts.throttle.ThrottlePeers;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -24,7 +23,6 @@ import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.routing.Nodes;
 import io.culver.storage.Parallel;
 import io.grpc.StatusRuntimeException;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.culver.mailbox.grpc;
 
 import com.google.protobuf.ByteString;
-
 import io.culver.mailbox.domain.TextMatches;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -32,9 +31,6 @@ import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-
-import org.roaringbitmap.longlong.Roaring64NavigableMap;
-
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Clock;
@@ -47,6 +43,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /** The client of the search service. */
 public final class SearchServiceClient implements TextSearch {

@@ -3,10 +3,6 @@ package io.culver.mailbox.handover;
 import io.culver.mailbox.handover.OtherNodes.Offer;
 import io.culver.proto.routing.Routes;
 import io.culver.proto.routing.Weight;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -16,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Raises this node's weight when it joins, and lowers it when it stops. Before each step, the

@@ -1,7 +1,6 @@
 package io.culver.mailbox.handover;
 
 import io.culver.proto.routing.Weight;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -5,14 +5,12 @@ import io.culver.model.probe.Slowness;
 import io.culver.proto.routing.NodeCondition;
 import io.culver.proto.routing.StoreCondition;
 import io.culver.proto.routing.Weight;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gives up this node's weight while its store fails or is far slower than that of the others, and

@@ -8,7 +8,6 @@ import io.culver.model.EntryHash;
 import io.culver.model.EntryId;
 import io.culver.model.Lives;
 import io.culver.model.ModSeq;
-
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -9,7 +9,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

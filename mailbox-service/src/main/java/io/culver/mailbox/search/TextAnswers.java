@@ -10,14 +10,12 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
-
-import org.roaringbitmap.longlong.Roaring64NavigableMap;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
  * Matches criteria about text. The search index answers them. Messages that it does not include yet

@@ -4,7 +4,6 @@ import io.culver.mailbox.domain.TextMatches;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

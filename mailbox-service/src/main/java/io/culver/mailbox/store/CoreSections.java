@@ -12,7 +12,6 @@ import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
 import io.culver.storage.catalogue.Fate;
 import io.culver.storage.catalogue.Section;
-
 import java.util.List;
 
 /** What the registry stores for the core of a mailbox node. */

@@ -3,20 +3,17 @@ package io.culver.mailbox.handover;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-
 import io.culver.proto.routing.NodeCondition;
 import io.culver.proto.routing.Weight;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that know each other's weights at once, and each other's reports a tick later. */
 class WithdrawalTest {
@@ -40,7 +37,11 @@ class WithdrawalTest {
     private Withdrawal.Peer seen(int node) {
         var condition =
                 new NodeCondition(
-                        Duration.ZERO, nodes.get(node).condition(), Map.of(), Optional.empty());
+                        Duration.ZERO,
+                        nodes.get(node).condition(),
+                        Map.of(),
+                        List.of(),
+                        Optional.empty());
         return new Withdrawal.Peer(weights.get(node).current(), condition);
     }
 

@@ -4,7 +4,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.proto.GrpcErrors;
 import io.grpc.StatusRuntimeException;
-
 import java.time.Duration;
 
 /**

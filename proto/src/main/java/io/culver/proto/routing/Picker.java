@@ -7,7 +7,6 @@ import io.grpc.LoadBalancer.PickResult;
 import io.grpc.LoadBalancer.PickSubchannelArgs;
 import io.grpc.LoadBalancer.SubchannelPicker;
 import io.grpc.Status;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -8,7 +8,6 @@ import io.culver.proto.mailbox.v1.ProbeResponse;
 import io.culver.proto.mailbox.v1.ProbesGrpc;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -37,6 +36,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
     private final Set<Prober> streams = ConcurrentHashMap.newKeySet();
     private volatile Map<String, String> avoided = Map.of();
     private volatile Optional<StoreCondition> store = Optional.empty();
+    private volatile List<String> sickNeighbours = List.of();
     private volatile boolean isClosed;
 
     /**
@@ -74,6 +74,14 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
         avoided = Map.copyOf(all);
     }
 
+    /**
+     * Passes on what only this node may have found sick, such as a bucket, so that each verdict
+     * names it.
+     */
+    public void report(List<String> neighbours) {
+        sickNeighbours = List.copyOf(neighbours);
+    }
+
     /** The nodes that callers of this node avoid, each with one of these callers. */
     public Map<String, String> avoided() {
         return avoided;
@@ -101,7 +109,8 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
                 ProbeResponse.newBuilder()
                         .setNumber(request.getNumber())
                         .setTimeMillis(clock.millis())
-                        .setPadding(request.getPadding());
+                        .setPadding(request.getPadding())
+                        .addAllSickNeighbours(sickNeighbours);
         store.ifPresent(it -> response.setStore(it.encode()));
         avoided.forEach(
                 (node, caller) -> response.addAvoidedBuilder().setNode(node).setCaller(caller));

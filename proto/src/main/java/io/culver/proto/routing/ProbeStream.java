@@ -1,7 +1,6 @@
 package io.culver.proto.routing;
 
 import com.google.protobuf.ByteString;
-
 import io.culver.model.probe.Delays;
 import io.culver.model.probe.Slowness;
 import io.culver.proto.mailbox.v1.ProbeRequest;
@@ -11,15 +10,13 @@ import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Probes one node while it is connected. Confined to the channel's synchronization context, except
@@ -36,7 +33,7 @@ final class ProbeStream {
     private static final ByteString PADDING = ByteString.copyFrom(new byte[8 * 1024]);
 
     private final Channel node;
-    private final Optional<InstantSource> clock;
+    private final InstantSource clock;
     private final Delays delays = new Delays();
 
     /** Not the current context: that may belong to any call, and would end the stream with it. */
@@ -45,9 +42,9 @@ final class ProbeStream {
     private volatile Optional<Received> last = Optional.empty();
     private @Nullable Call call;
 
-    private record Received(ProbeResponse response, long time, Optional<Duration> clockOffset) {}
+    private record Received(ProbeResponse response, long time, Duration clockOffset) {}
 
-    ProbeStream(Channel node, Optional<InstantSource> clock) {
+    ProbeStream(Channel node, InstantSource clock) {
         this.clock = clock;
         this.node = node;
     }
@@ -79,8 +76,9 @@ final class ProbeStream {
                         ? Optional.of(StoreCondition.decode(response.getStore()))
                         : Optional.empty(),
                 Map.copyOf(avoided),
+                response.getSickNeighboursList(),
                 // A late response has an old time.
-                fresh.flatMap(Received::clockOffset)
+                fresh.map(Received::clockOffset)
                         .filter(_ -> !Slowness.isFailing(delays.median(now))));
     }
 
@@ -119,14 +117,8 @@ final class ProbeStream {
         public void onNext(ProbeResponse response) {
             long now = System.nanoTime();
             delays.answered(response.getNumber(), now);
-            last =
-                    Optional.of(
-                            new Received(
-                                    response,
-                                    now,
-                                    clock.map(it ->
-                                            Duration.ofMillis(
-                                                    response.getTimeMillis() - it.millis()))));
+            Duration offset = Duration.ofMillis(response.getTimeMillis() - clock.millis());
+            last = Optional.of(new Received(response, now, offset));
         }
 
         @Override

@@ -14,13 +14,7 @@ import io.grpc.EquivalentAddressGroup;
 import io.grpc.LoadBalancer;
 import io.grpc.Status;
 import io.grpc.SynchronizationContext.ScheduledHandle;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.net.InetSocketAddress;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,6 +25,9 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a connection to each node. A {@link Picker} routes the calls; everything else runs in the
@@ -122,7 +119,7 @@ final class RendezvousBalancer extends LoadBalancer {
             }
         });
         publish();
-        if (ticks == null) {
+        if (ticks == null && ring.clock().isPresent()) {
             ticks =
                     helper.getSynchronizationContext()
                             .scheduleWithFixedDelay(
@@ -161,7 +158,7 @@ final class RendezvousBalancer extends LoadBalancer {
                 conditions.stream().mapToLong(it -> it.delay().toMillis()).min().orElse(0);
         return ProbeRequest.newBuilder()
                 .setCaller(ring.introduction().map(it -> it.role() + " " + it.name()).orElse(""))
-                .setTimeMillis(ring.clock().map(InstantSource::millis).orElse(0L))
+                .setTimeMillis(ring.clock().orElseThrow().millis())
                 .addAllAvoidedNodes(names(it -> it.state != READY))
                 .addAllAvoidedNodes(ring.routes().passedOver())
                 .setLeastDelayMillis(Math.toIntExact(leastDelay));
@@ -228,8 +225,8 @@ final class RendezvousBalancer extends LoadBalancer {
     /** Until a node has reported its weight, it gets calls only if no other node has any weight. */
     private void follow(Node node) {
         node.stopFollowing();
-        if (node.state == READY) {
-            node.probes = new ProbeStream(node.subchannel.asChannel(), ring.clock());
+        if (node.state == READY && ring.clock().isPresent()) {
+            node.probes = new ProbeStream(node.subchannel.asChannel(), ring.clock().get());
         }
         if (node.state == READY && ring.isWeighted()) {
             node.weight = Weight.NONE;

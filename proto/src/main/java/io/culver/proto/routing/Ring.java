@@ -2,7 +2,6 @@ package io.culver.proto.routing;
 
 import io.culver.model.AccountId;
 import io.culver.model.Release;
-
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -52,11 +51,15 @@ public final class Ring {
         usesTls = overTls;
     }
 
-    /** Lets probes carry the time of this clock, so that nodes can compare it with theirs. */
-    public void reportTime(InstantSource own) {
+    /**
+     * Has the nodes probed, and their clocks compared with this one. To be called before the
+     * channel connects.
+     */
+    public void probeWith(InstantSource own) {
         clock = Optional.of(own);
     }
 
+    /** Empty if the nodes are not probed. */
     Optional<InstantSource> clock() {
         return clock;
     }

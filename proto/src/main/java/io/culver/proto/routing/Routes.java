@@ -1,9 +1,6 @@
 package io.culver.proto.routing;
 
 import io.culver.model.AccountId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The node of each key, by weighted rendezvous hashing. Nodes of equal weight rank as in {@link

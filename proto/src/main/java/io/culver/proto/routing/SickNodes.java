@@ -3,16 +3,14 @@ package io.culver.proto.routing;
 import io.culver.model.probe.Delays;
 import io.culver.model.probe.Outliers;
 import io.culver.model.probe.Slowness;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides which nodes one caller passes over. Confined to the channel's synchronization context.

@@ -2,7 +2,6 @@ package io.culver.proto.routing;
 
 import io.culver.model.probe.Delays;
 import io.culver.proto.mailbox.v1.ProbeResponse;
-
 import java.time.Duration;
 
 /**

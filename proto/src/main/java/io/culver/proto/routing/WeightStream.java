@@ -8,7 +8,6 @@ import io.grpc.Context;
 import io.grpc.LoadBalancer;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 

@@ -1,7 +1,6 @@
 package io.culver.proto.trust;
 
 import io.grpc.MethodDescriptor;
-
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

@@ -21,14 +21,8 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
+import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.stub.StreamObserver;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -44,6 +38,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** A caller with two nodes that answer probes, and refuse calls as a test wants. */
 @Tag("slow")
@@ -109,6 +108,12 @@ class ProbedNodesTest {
         }
     }
 
+    private static Ring probedRing(InProcessChannelBuilder builder) {
+        Ring ring = Nodes.ring(builder);
+        ring.probeWith(InstantSource.system());
+        return ring;
+    }
+
     private void await(BooleanSupplier condition) throws InterruptedException {
         while (!condition.getAsBoolean()) {
             ticks.acquire();
@@ -125,7 +130,7 @@ class ProbedNodesTest {
         for (String name : names) {
             start(name);
         }
-        caller = nodes.to(names.getFirst(), names.getLast());
+        caller = nodes.to(ProbedNodesTest::probedRing, names.getFirst(), names.getLast());
         caller.ring().listenToProbes(ticks::release);
         await(() -> allReport(it -> it.store().isPresent()));
         own = caller.ring().nodeOf(ACCOUNT).orElseThrow();

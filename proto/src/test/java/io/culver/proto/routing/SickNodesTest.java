@@ -3,14 +3,13 @@ package io.culver.proto.routing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.model.AccountId;
-
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 
 class SickNodesTest {
     private final SickNodes sick = new SickNodes();
@@ -18,7 +17,11 @@ class SickNodesTest {
     private static NodeCondition node(int delay, int storeDelay) {
         var store = new StoreCondition(Duration.ofMillis(storeDelay), false);
         return new NodeCondition(
-                Duration.ofMillis(delay), Optional.of(store), Map.of(), Optional.empty());
+                Duration.ofMillis(delay),
+                Optional.of(store),
+                Map.of(),
+                List.of(),
+                Optional.empty());
     }
 
     private void probe(NodeCondition a, NodeCondition b, NodeCondition c) {

@@ -1,7 +1,6 @@
 package io.culver.search.grpc;
 
 import com.google.protobuf.ByteString;
-
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -32,11 +31,6 @@ import io.culver.search.query.FindMessages;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.stub.StreamObserver;
-
-import org.roaringbitmap.longlong.Roaring64NavigableMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,6 +40,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** {@code culver.search.v1.Search}: queries, and notifications of new and of lost mail. */
 public final class SearchGrpcService extends SearchGrpc.SearchImplBase {

@@ -37,7 +37,6 @@ import io.grpc.Channel;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

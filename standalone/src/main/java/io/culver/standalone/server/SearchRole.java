@@ -17,7 +17,6 @@ import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerServiceDefinition;
-
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;

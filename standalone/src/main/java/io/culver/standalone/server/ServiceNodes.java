@@ -6,7 +6,6 @@ import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.config.ConfigurationException;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
-
 import java.time.Duration;
 
 /** Connects a process to the nodes of another service. */
@@ -45,7 +44,7 @@ final class ServiceNodes {
         Ring ring =
                 service == ProcessRole.MAILBOX ? Nodes.weightedRing(builder) : Nodes.ring(builder);
         ring.introduce(process.introduction(), trust.callsWithTls());
-        ring.reportTime(process.clock());
+        ring.probeWith(process.clock());
         ManagedChannel channel;
         try {
             channel = builder.build();

@@ -14,7 +14,6 @@ import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.embedded.EmbeddedConfig;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
-
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;

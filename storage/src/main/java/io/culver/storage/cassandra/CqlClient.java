@@ -13,18 +13,12 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-
 import io.culver.model.MailException;
 import io.culver.model.Neighbour;
 import io.culver.storage.Compaction;
 import io.culver.storage.StorageLimit;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.WritePermit;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +33,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Executes statements and waits for their results, at most until a deadline. Thread-safe. */
 public final class CqlClient implements AutoCloseable {

@@ -5,11 +5,9 @@ import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.internal.core.context.InternalDriverContext;
-
 import io.culver.model.probe.Delays;
 import io.culver.model.probe.Outliers;
 import io.culver.model.probe.Slowness;
-
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -12,7 +12,6 @@ import com.unboundid.ldap.sdk.SearchRequest;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import com.unboundid.ldap.sdk.SearchScope;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
-
 import io.culver.accounts.directory.Groups;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.source.ExternalUser;
@@ -24,10 +23,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Neighbour;
 import io.culver.model.Secret;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,10 +36,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds users in an LDAP directory, and verifies their passwords by binding as them. */
 public final class LdapPasswords
         implements IdentitySources.Passwords, IdentitySources.Users, AutoCloseable {
+    /** A node that has no further request does not learn that the directory is back. */
+    private static final Duration LATELY = Duration.ofMinutes(1);
+
     private static final Logger log = LoggerFactory.getLogger(LdapPasswords.class);
 
     /** What the filter has in place of the user's name. */
@@ -64,6 +64,7 @@ public final class LdapPasswords
     private final LDAPConnectionPool searches;
     private final LDAPConnectionPool binds;
     private final Outage outage;
+    private volatile Instant lastFailure = Instant.EPOCH;
     private final Clock clock;
     private final Consumer<Duration> pause;
 
@@ -179,7 +180,13 @@ public final class LdapPasswords
                 .findFirst();
     }
 
+    @Override
+    public boolean hasFailedLately() {
+        return outage.isOn() && lastFailure.plus(LATELY).isAfter(clock.instant());
+    }
+
     private MailException unavailable(LDAPException cause) {
+        lastFailure = clock.instant();
         outage.begin(cause);
         return Neighbour.LDAP.failure();
     }

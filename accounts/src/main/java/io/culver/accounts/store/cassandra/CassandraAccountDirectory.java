@@ -4,7 +4,6 @@ import static com.datastax.oss.driver.api.core.ConsistencyLevel.LOCAL_QUORUM;
 import static com.datastax.oss.driver.api.core.ConsistencyLevel.LOCAL_SERIAL;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
-
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.AccountDirectory;
@@ -14,12 +13,10 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.cassandra.AccountNameTable.Claim;
 import io.culver.accounts.store.cassandra.LoginTable.Keyed;
-import io.culver.faults.history.Outcome;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.storage.WritePermit;
 import io.culver.storage.cassandra.CasOutcome;
-
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;

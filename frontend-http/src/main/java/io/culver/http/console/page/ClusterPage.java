@@ -9,7 +9,6 @@ import io.culver.node.admin.cluster.ShowCluster;
 import io.culver.node.feature.standby.ShowSite;
 import io.culver.node.feature.standby.SiteStatus;
 import io.grpc.StatusRuntimeException;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -15,9 +15,6 @@ import io.culver.node.feature.standby.SiteStatus;
 import io.culver.node.feature.standby.link.SiteRole;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.storage.StoreLayout;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 /** The browser's test has only one process. */
 class ClusterPageTest {

@@ -16,6 +16,7 @@ import io.culver.model.login.SignOnRefusal;
 import io.culver.node.admin.account.ShowAccount;
 import io.culver.node.admin.cluster.ClusterState;
 import io.culver.node.admin.cluster.Health;
+import io.culver.node.admin.cluster.Symptom;
 import io.culver.node.admin.listing.ListedAccount;
 import io.culver.node.admin.sieve.Rule;
 import io.culver.node.feature.hold.KeptAccount;
@@ -67,6 +68,8 @@ class LanguageTest {
                     Map.entry("app-passwords.access", AppPassword.Access.class),
                     Map.entry("by", ChangeAuthor.Kind.class),
                     Map.entry("cluster.node", ClusterState.Readiness.class),
+                    Map.entry("cluster.symptom", Symptom.Kind.class),
+                    Map.entry("cluster.standby-verdict", Health.Verdict.class),
                     Map.entry("cluster.verdict", Health.Verdict.class),
                     Map.entry("cluster.store", StoreLayout.Kind.class),
                     Map.entry("error", MailError.class),

@@ -13,7 +13,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.Octets;
-
 import java.util.Map;
 import java.util.Optional;
 

@@ -29,7 +29,6 @@ import io.culver.model.Right;
 import io.culver.model.SearchCriteria;
 import io.culver.model.SearchResult;
 import io.culver.model.SearchedMailbox;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,6 @@ import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxName;
 import io.culver.model.NameForm;
-
 import java.util.List;
 
 /**

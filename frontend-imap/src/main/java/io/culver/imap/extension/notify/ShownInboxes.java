@@ -6,7 +6,6 @@ import io.culver.imap.protocol.State;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxName;
 import io.culver.model.NameForm;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

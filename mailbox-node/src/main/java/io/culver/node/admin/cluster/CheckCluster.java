@@ -6,7 +6,6 @@ import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
-
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -17,7 +17,6 @@ import io.culver.node.frame.api.Topic;
 import io.culver.node.frame.task.OpenTasks;
 import io.culver.node.frame.task.TaskTopic;
 import io.culver.storage.StoreLayout;
-
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -96,7 +95,8 @@ public record ClusterTopic(
                 new Symptoms(
                         process,
                         core.mail().store().layout(),
-                        () -> objects.map(ObjectCommands::slow).orElse(List.of()));
+                        () -> objects.map(ObjectCommands::slow).orElse(List.of()),
+                        core.accounts()::hasLdapFailed);
         var check =
                 new HealthCheck(
                         symptoms,

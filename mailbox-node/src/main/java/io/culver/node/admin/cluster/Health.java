@@ -1,7 +1,6 @@
 package io.culver.node.admin.cluster;
 
 import io.culver.model.Version;
-
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -15,11 +15,11 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -92,13 +92,19 @@ public final class HealthCheck {
         return nodes > 1 && 2 * sick > nodes;
     }
 
-    /** A node that alone is cut off from the store is no outage: the others serve its users. */
+    /**
+     * It is no outage if only this node is cut off from the store or a front end: the others serve
+     * its users.
+     */
     private boolean isOutage(Shortfall fault) {
+        Collection<NodeCondition> nodes = symptoms.mailboxNodes().values();
         boolean isOnlyHere =
                 fault.part().equals(Shortfall.STORE)
-                        && !symptoms.storeDelays().stream().allMatch(Slowness::isFailing)
-                        && symptoms.mailboxNodes().values().stream()
-                                .anyMatch(NodeCondition::hasFailingStore);
+                        ? nodes.stream().anyMatch(NodeCondition::hasFailingStore)
+                                && !symptoms.storeDelays().stream().allMatch(Slowness::isFailing)
+                        : nodes.stream()
+                                .flatMap(it -> it.avoided().values().stream())
+                                .anyMatch(caller -> caller.startsWith(fault.part() + " "));
         return fault.isOutage() && !isOnlyHere;
     }
 
@@ -226,7 +232,7 @@ public final class HealthCheck {
             return;
         }
         MultiGauge named = MultiGauge.builder("culver_cluster_symptom").register(meters);
-        process.mailbox().ifPresent(it -> it.ring().listenToProbes(() -> show(named)));
+        process.mailbox().ifPresent(it -> it.ring().listenToProbes(() -> publishSymptoms(named)));
         for (ProcessRole role : ProcessRole.values()) {
             Gauge.builder(
                             "culver_cluster_processes",
@@ -249,7 +255,8 @@ public final class HealthCheck {
         }
     }
 
-    private void show(MultiGauge gauge) {
+    private void publishSymptoms(MultiGauge gauge) {
+        process.sensors().probes().ifPresent(it -> it.report(symptoms.sickNeighbours()));
         List<MultiGauge.Row<?>> rows = new ArrayList<>();
         for (Symptom it : symptoms.find()) {
             String kind = it.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -16,7 +16,6 @@ import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.routing.Weight;
 import io.culver.storage.StoreLayout;
-
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -7,9 +7,9 @@ import java.util.Optional;
 /**
  * A part that is there, but slow or wrong.
  *
- * @param part {@code mailbox}, {@code search}, {@code cassandra}, {@code store}, {@code bucket} or
- *     {@code front-end}
- * @param name of the node, bucket or process; empty for the store
+ * @param part {@code mailbox}, {@code search}, {@code cassandra}, {@code store}, {@code bucket},
+ *     {@code ldap} or {@code front-end}
+ * @param name of the node, bucket or process; empty for the store and LDAP
  * @param millis the delay, or how far the clock is ahead; otherwise 0
  * @param by a process that avoids the node
  * @param passedOver whether the answering node sends it no work
@@ -22,7 +22,8 @@ public record Symptom(
         NO_STORE,
         RECOVERING,
         AVOIDED,
-        CLOCK
+        CLOCK,
+        FAILING
     }
 
     static Symptom of(Kind kind, String part, String name, Duration time, boolean passedOver) {
@@ -51,6 +52,7 @@ public record Symptom(
                     case NO_STORE -> "gets no answer from the store";
                     case RECOVERING -> "was slow, and returns once it stays sound";
                     case AVOIDED -> "not reached or passed over by " + by.orElse("");
+                    case FAILING -> "has failed in the last minute";
                     case CLOCK -> "its clock is " + time() + (millis > 0 ? " ahead" : " behind");
                 };
         return subject() + ": " + state + (passedOver ? "; passed over" : "");

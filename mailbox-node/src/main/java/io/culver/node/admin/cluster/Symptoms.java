@@ -10,7 +10,6 @@ import io.culver.proto.routing.Ring;
 import io.culver.proto.routing.StoreCondition;
 import io.culver.proto.routing.Weight;
 import io.culver.storage.StoreLayout;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,29 +18,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
  * Finds the {@link Symptom}s in what this node knows from probes. Calls nobody, and never blocks.
+ *
+ * @param slowBuckets their names
  */
 record Symptoms(
-        Surroundings process, Supplier<StoreLayout> layout, Supplier<List<String>> slowBuckets) {
+        Surroundings process,
+        Supplier<StoreLayout> layout,
+        Supplier<List<String>> slowBuckets,
+        BooleanSupplier hasLdapFailed) {
     /** If each clock is this near to the middle one, any two differ by at most half a minute. */
     private static final Duration CLOCK_ERROR = Duration.ofSeconds(15);
 
     private static final String MAILBOX = "mailbox";
     private static final String SEARCH = "search";
     private static final String FRONT_END = "front-end";
+    private static final String LDAP = "ldap";
+    private static final String BUCKET = "bucket";
 
     List<Symptom> find() {
         List<Symptom> found = new ArrayList<>();
         process.mailbox().ifPresent(it -> found.addAll(ofNodes(MAILBOX, it.ring())));
         found.addAll(ofNodes(SEARCH, process.search().ring()));
         found.addAll(ofStore());
-        slowBuckets
-                .get()
-                .forEach(it -> found.add(Symptom.of(Kind.SLOW, "bucket", it, Duration.ZERO, true)));
+        found.addAll(ofNeighbours());
         found.addAll(ofSlowFrontEnds());
         found.addAll(ofClocks());
         return found;
@@ -99,6 +106,34 @@ record Symptoms(
 
     private static boolean isSlow(Duration delay, List<Duration> all) {
         return !Slowness.isSound(delay) || Slowness.isFarSlower(delay, all);
+    }
+
+    /** What this node has found sick itself, as probes pass it on. */
+    List<String> sickNeighbours() {
+        List<String> own =
+                new ArrayList<>(hasLdapFailed.getAsBoolean() ? List.of(LDAP) : List.of());
+        slowBuckets.get().forEach(it -> own.add(BUCKET + " " + it));
+        return own;
+    }
+
+    private List<Symptom> ofNeighbours() {
+        Set<String> all = new TreeSet<>(sickNeighbours());
+        mailboxNodes().values().forEach(it -> all.addAll(it.sickNeighbours()));
+        List<Symptom> found = new ArrayList<>();
+        for (String it : all) {
+            if (it.equals(LDAP)) {
+                found.add(Symptom.of(Kind.FAILING, LDAP, "", Duration.ZERO, false));
+            } else if (it.startsWith(BUCKET + " ")) {
+                found.add(
+                        Symptom.of(
+                                Kind.SLOW,
+                                BUCKET,
+                                it.substring(BUCKET.length() + 1),
+                                Duration.ZERO,
+                                true));
+            }
+        }
+        return found;
     }
 
     private List<Symptom> ofStore() {

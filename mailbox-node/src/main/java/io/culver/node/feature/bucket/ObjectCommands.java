@@ -1,7 +1,6 @@
 package io.culver.node.feature.bucket;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.limits.ObjectLimits;
@@ -22,7 +21,6 @@ import io.culver.node.frame.walk.NodeJobs;
 import io.culver.storage.Parallel;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package io.culver.node.feature.standby;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-
 import io.culver.accounts.AccountService;
 import io.culver.mailbox.MailParts;
 import io.culver.mailbox.MailboxService;
@@ -48,7 +47,6 @@ import io.culver.node.frame.task.TaskTopic;
 import io.culver.node.frame.walk.job.AccountJob;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
-
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

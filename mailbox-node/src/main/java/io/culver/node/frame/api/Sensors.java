@@ -2,7 +2,6 @@ package io.culver.node.frame.api;
 
 import io.culver.mailbox.handover.Roster;
 import io.culver.proto.routing.ProbeService;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;

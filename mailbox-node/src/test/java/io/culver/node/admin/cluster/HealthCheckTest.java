@@ -13,11 +13,6 @@ import io.culver.proto.routing.Nodes;
 import io.culver.testkit.ManualClock;
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class HealthCheckTest {
     private final ManualClock clock = new ManualClock();
@@ -44,7 +42,7 @@ class HealthCheckTest {
                     new Sensors(Optional.of(roster), Optional.empty(), () -> expected));
     private final HealthCheck check =
             new HealthCheck(
-                    new Symptoms(process, MemoryStore.open().layout(), List::of),
+                    new Symptoms(process, MemoryStore.open().layout(), List::of, () -> false),
                     new StoreWatch(responds::get, Runnable::run, clock),
                     () -> false,
                     () -> false,

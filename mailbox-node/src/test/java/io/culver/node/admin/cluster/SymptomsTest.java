@@ -1,7 +1,6 @@
 package io.culver.node.admin.cluster;
 
 import static io.culver.testkit.Eventually.eventually;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -24,12 +23,6 @@ import io.grpc.StatusOr;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.inprocess.InProcessSocketAddress;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.net.URI;
@@ -42,6 +35,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * The verdict of a node whose rings have one mailbox node and one search node, which answer probes
@@ -132,7 +129,7 @@ class SymptomsTest {
         var builder = InProcessChannelBuilder.forTarget(names.getDefaultScheme() + ":///" + name);
         Ring ring = Nodes.ring(builder);
         ring.introduce(new Introduction(role, "host-1", role), false);
-        ring.reportTime(own);
+        ring.probeWith(own);
         ManagedChannel channel = builder.build();
         stops.add(channel::shutdownNow);
         var _ = channel.getState(true);
@@ -149,7 +146,8 @@ class SymptomsTest {
                         connect(searchName, "mailbox", clock),
                         Optional.of(connect(mailboxName, "mailbox", clock)),
                         new Sensors(Optional.empty(), Optional.of(mailbox), Map::of));
-        var symptoms = new Symptoms(process, MemoryStore.open().layout(), () -> slowBuckets);
+        var symptoms =
+                new Symptoms(process, MemoryStore.open().layout(), () -> slowBuckets, () -> false);
         return new HealthCheck(
                 symptoms,
                 new StoreWatch(() -> true, Runnable::run, clock),
@@ -176,14 +174,16 @@ class SymptomsTest {
     }
 
     @Test
-    void namesASlowStoreAndASlowBucket() throws IOException {
+    void namesASlowStoreAndWhatAnyNodeHasFoundSick() throws IOException {
         HealthCheck check = start(Duration.ZERO, false);
         mailbox.tick(Optional.of(new StoreCondition(Duration.ofMillis(1500), false)));
         slowBuckets.add("mail");
+        mailbox.report(List.of("ldap"));
         awaitLines(
                 check,
                 "mailbox node " + mailboxName + ": slow, needs 1.5 s to the store",
-                "bucket mail: slow; passed over");
+                "bucket mail: slow; passed over",
+                "ldap: has failed in the last minute");
     }
 
     @Test

@@ -13,7 +13,6 @@ import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.CqlClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
-
 import java.util.UUID;
 import java.util.function.Predicate;
 

@@ -3,7 +3,6 @@ package io.culver.mailbox.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
-
 import io.culver.mailbox.store.ExpiryPeriod;
 import io.culver.mailbox.store.ExpiryRows;
 import io.culver.mailbox.store.ExpirySetting;
@@ -11,7 +10,6 @@ import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
-
 import java.util.Optional;
 
 /** Table {@code expiry}: one row per account whose Trash or Junk is emptied. */

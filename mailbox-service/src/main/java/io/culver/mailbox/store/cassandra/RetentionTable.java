@@ -3,12 +3,10 @@ package io.culver.mailbox.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
-
 import io.culver.mailbox.store.RetentionSetting;
 import io.culver.mailbox.store.RetentionSettings;
 import io.culver.model.AccountId;
 import io.culver.storage.cassandra.CqlClient;
-
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -10,7 +10,6 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.storage.WritePermit;
 import io.culver.storage.cassandra.CqlClient;
-
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

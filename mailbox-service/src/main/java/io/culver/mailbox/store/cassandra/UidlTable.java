@@ -2,12 +2,10 @@ package io.culver.mailbox.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
-
 import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
-
 import java.util.List;
 
 /** Table {@code uidl}: one partition per account. */

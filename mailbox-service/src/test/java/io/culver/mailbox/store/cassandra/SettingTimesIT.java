@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.cassandra.CassandraAccountStore;
 import io.culver.mailbox.store.ExpiryPeriod;
@@ -16,17 +15,15 @@ import io.culver.model.Octets;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.SharedCassandra;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 /** Two nodes on one Cassandra, of which one has a clock that is ahead. */
 class SettingTimesIT {

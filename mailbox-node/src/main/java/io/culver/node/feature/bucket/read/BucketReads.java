@@ -13,7 +13,6 @@ import io.culver.storage.Race;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;
-
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

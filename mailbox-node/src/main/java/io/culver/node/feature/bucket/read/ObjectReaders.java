@@ -6,7 +6,6 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
-
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 

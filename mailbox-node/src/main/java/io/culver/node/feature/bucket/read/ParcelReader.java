@@ -10,7 +10,6 @@ import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.node.feature.bucket.domain.Label;
 import io.culver.node.feature.bucket.domain.PackedMessage;
 import io.culver.storage.codec.SealingKey;
-
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

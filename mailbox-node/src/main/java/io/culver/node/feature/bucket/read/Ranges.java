@@ -1,14 +1,12 @@
 package io.culver.node.feature.bucket.read;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.work.Step;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.storage.Parallel;
-
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package io.culver.node.feature.bucket.read;
 
 import com.github.benmanes.caffeine.cache.Cache;
-
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
@@ -9,7 +8,6 @@ import io.culver.model.MailException;
 import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.node.feature.bucket.domain.Label;
 import io.culver.storage.Parallel;
-
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -19,7 +19,7 @@ class RoleCheckTest {
                         .filter(it -> !it.endsWith("Administration"))
                         .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(
-                "AccountJobs AccountMoves Admission Changes Dialogues Directory Following Indexes Messages Search Sites Sweeping Upkeep Weights",
+                "AccountJobs AccountMoves Admission Changes Dialogues Directory Following Indexes Messages Probes Search Sites Sweeping Upkeep Weights",
                 String.join(" ", open));
     }
 }
