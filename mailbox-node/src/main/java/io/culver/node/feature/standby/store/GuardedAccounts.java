@@ -1,5 +1,6 @@
 package io.culver.node.feature.standby.store;
 
+import io.culver.accounts.directory.ForwardingDirectory;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.CredentialStore;
@@ -18,7 +19,6 @@ import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.storage.catalogue.Catalogue;
 import io.culver.storage.catalogue.Fate;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,22 +41,19 @@ final class GuardedAccounts {
                 new Rows(plain.registry(), guard, catalogue));
     }
 
-    private record Directory(AccountDirectory all, WriteGuard guard) implements AccountDirectory {
+    private static final class Directory extends ForwardingDirectory {
+        private final WriteGuard guard;
+
+        Directory(AccountDirectory all, WriteGuard guard) {
+            super(all);
+            this.guard = guard;
+        }
+
         @Override
         public boolean add(DirectoryEntry entry) {
             // First, as nobody repeats an addition that has failed after its write.
             guard.later().note(entry.account(), LaterChanges.ADDED);
             return guard.changeAndGet(entry.account(), () -> all.add(entry));
-        }
-
-        @Override
-        public Optional<DirectoryEntry> find(LoginName name) {
-            return all.find(name);
-        }
-
-        @Override
-        public Optional<DirectoryEntry> findQuickly(LoginName name) {
-            return all.findQuickly(name);
         }
 
         @Override
@@ -79,43 +76,8 @@ final class GuardedAccounts {
         }
 
         @Override
-        public AccountDirectory.Page page(Optional<LoginName> after, int limit) {
-            return all.page(after, limit);
-        }
-
-        @Override
-        public void forEach(Consumer<DirectoryEntry> visitor) {
-            all.forEach(visitor);
-        }
-
-        @Override
-        public void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
-            all.forEach(slice, visitor);
-        }
-
-        @Override
-        public void forEachDeletion(Consumer<Deletion> visitor) {
-            all.forEachDeletion(visitor);
-        }
-
-        @Override
-        public void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor) {
-            all.forEachDeletion(slice, visitor);
-        }
-
-        @Override
         public void forgetDeletion(AccountId account) {
             guard.change(account, () -> all.forgetDeletion(account));
-        }
-
-        @Override
-        public Optional<Deletion> findDeletion(AccountId account) {
-            return all.findDeletion(account);
-        }
-
-        @Override
-        public List<Deletion> findDeletions(Collection<LoginName> wanted) {
-            return all.findDeletions(wanted);
         }
 
         @Override
