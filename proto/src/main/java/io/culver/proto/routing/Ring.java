@@ -14,9 +14,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The ready nodes of a service, as this process sees them. Thread-safe. */
 public final class Ring {
+    private static final Logger log = LoggerFactory.getLogger(Ring.class);
+
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final LongAdder calls = new LongAdder();
     private final LongAdder detours = new LongAdder();
@@ -76,7 +80,16 @@ public final class Ring {
     void probed(Map<String, NodeCondition> now) {
         conditions = Map.copyOf(now);
         refused.forgetOld();
-        probeListeners.forEach(Runnable::run);
+        for (Runnable listener : probeListeners) {
+            try {
+                listener.run();
+            } catch (RuntimeException fault) {
+                // gRPC would end the channel for good.
+                log.atWarn()
+                        .setCause(fault)
+                        .log("Results of probes were not used; the next ones follow in a second");
+            }
+        }
     }
 
     /** As {@link #listen}, for each tick, after {@link #conditions} has its results. */
