@@ -151,7 +151,7 @@ class CutDirectoryIT {
     }
 
     @Test
-    void anAccountWhoseNameIsRemovedLateCanBeUndeleted() {
+    void aLateRemovalOfItsNameSparesAnUndeletedAccount() {
         try (var world = new World(CutDirectoryIT::emptied, folder, Set.of())) {
             FutureTask<String> first =
                     IntentScenes.pause(world, "account delete {account:$ada}", "DELETE login");
@@ -163,7 +163,8 @@ class CutDirectoryIT {
             world.knife.wake();
             assertThrows(ExecutionException.class, first::get);
 
-            world.run("account undelete {account:$ada}");
+            assertEquals(
+                    Optional.empty(), world.store.accounts().directory().findDeletion(world.ada));
             assertEquals(
                     2,
                     World.parse(world.run(world.second, "account verify {account:$ada}"))
