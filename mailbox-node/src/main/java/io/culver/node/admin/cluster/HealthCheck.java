@@ -86,6 +86,12 @@ public final class HealthCheck {
         return responds || (hasHadStore && isStoreSickForMost());
     }
 
+    private boolean isStoreSickOnlyForSome() {
+        List<Duration> delays = symptoms.storeDelays();
+        return delays.stream().anyMatch(Slowness::isSound)
+                && !delays.stream().allMatch(Slowness::isSound);
+    }
+
     private boolean isStoreSickForMost() {
         int nodes = symptoms.mailboxNodes().size();
         long sick = symptoms.storeDelays().stream().filter(it -> !Slowness.isSound(it)).count();
@@ -100,8 +106,7 @@ public final class HealthCheck {
         Collection<NodeCondition> nodes = symptoms.mailboxNodes().values();
         boolean isOnlyHere =
                 fault.part().equals(Shortfall.STORE)
-                        ? nodes.stream().anyMatch(NodeCondition::hasFailingStore)
-                                && !symptoms.storeDelays().stream().allMatch(Slowness::isFailing)
+                        ? isStoreSickOnlyForSome()
                         : nodes.stream()
                                 .flatMap(it -> it.avoided().values().stream())
                                 .anyMatch(caller -> caller.startsWith(fault.part() + " "));
