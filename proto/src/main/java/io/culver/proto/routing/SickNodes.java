@@ -18,7 +18,11 @@ import org.slf4j.LoggerFactory;
 final class SickNodes {
     private static final Logger log = LoggerFactory.getLogger(SickNodes.class);
 
+    /** After an outage of the store, nodes reconnect one by one. */
+    static final int TICKS_TO_RECONNECT = 15;
+
     private final Outliers<String> outliers = new Outliers<>();
+    private int ticksWithSoundStores;
     private List<String> ejected = List.of();
     private Set<String> passedOver = Set.of();
 
@@ -29,9 +33,12 @@ final class SickNodes {
      */
     void tick(Map<String, NodeCondition> ready, Set<String> known) {
         // A node that is cut off from the others as well cannot know that it alone has no store.
-        boolean areStoresSound =
+        boolean areHalfSound =
                 Slowness.areHalfSound(
                         ready.values().stream().map(NodeCondition::storeDelay).toList());
+        ticksWithSoundStores =
+                areHalfSound ? Math.min(ticksWithSoundStores + 1, TICKS_TO_RECONNECT) : 0;
+        boolean areStoresSound = ticksWithSoundStores == TICKS_TO_RECONNECT;
         Map<String, Duration> delays = new HashMap<>();
         ready.forEach((name, it) ->
                 delays.put(

@@ -53,6 +53,17 @@ class SickNodesTest {
     }
 
     @Test
+    void theLastNodeToReconnectAfterAnOutageIsNotPassedOver() {
+        probe(node(1, 5000), node(1, 5000), node(1, 5000));
+        for (int i = 0; i < SickNodes.TICKS_TO_RECONNECT; i++) {
+            sick.tick(
+                    Map.of("a", node(1, 1), "b", node(1, 1), "c", node(1, 5000)),
+                    Set.of("a", "b", "c"));
+        }
+        assertEquals(Set.of(), passedOver(Weight.FULL, Weight.FULL, Weight.FULL));
+    }
+
+    @Test
     void aChangeIsAnnouncedToEachNodeThatACallerMayUseInstead() {
         var routes = new Routes(Map.of("a", Weight.FULL, "b", Weight.FULL, "c", Weight.FULL));
         var account = new AccountId(new UUID(1, 2));
