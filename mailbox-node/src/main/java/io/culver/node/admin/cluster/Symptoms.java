@@ -174,42 +174,34 @@ record Symptoms(
     }
 
     private List<Symptom> ofClocks() {
-        Duration middle = middleClock();
-        List<Symptom> all = new ArrayList<>();
+        List<ClockOf> clocks = new ArrayList<>();
         new TreeMap<>(mailboxNodes())
-                .forEach((name, it) ->
-                        clock(MAILBOX, name, it.clockOffset(), middle).ifPresent(all::add));
+                .forEach((name, it) -> add(MAILBOX, name, it.clockOffset(), clocks));
         new TreeMap<>(process.search().ring().conditions())
-                .forEach((name, it) ->
-                        clock(SEARCH, name, it.clockOffset(), middle).ifPresent(all::add));
-        frontEnds()
-                .forEach(it ->
-                        clock(FRONT_END, it.name(), it.clockOffset(), middle).ifPresent(all::add));
-        return all;
+                .forEach((name, it) -> add(SEARCH, name, it.clockOffset(), clocks));
+        frontEnds().forEach(it -> add(FRONT_END, it.name(), it.clockOffset(), clocks));
+        Duration middle = middle(clocks.stream().map(ClockOf::offset).sorted().toList());
+        return clocks.stream()
+                .filter(it -> it.offset.minus(middle).abs().compareTo(CLOCK_ERROR) > 0)
+                .map(it -> Symptom.of(Kind.CLOCK, it.part, it.name, it.offset.minus(middle), false))
+                .toList();
     }
 
-    /**
-     * The median of the mailbox nodes' clocks. Of two in the middle, the one that is nearer to this
-     * node's.
-     */
-    private Duration middleClock() {
-        List<Duration> offsets =
-                mailboxNodes().values().stream()
-                        .flatMap(it -> it.clockOffset().stream())
-                        .sorted()
-                        .toList();
-        if (offsets.isEmpty()) {
+    /** The clock of a process, and how far it is ahead of this node's. */
+    private record ClockOf(String part, String name, Duration offset) {}
+
+    private static void add(
+            String part, String name, Optional<Duration> offset, List<ClockOf> clocks) {
+        offset.ifPresent(it -> clocks.add(new ClockOf(part, name, it)));
+    }
+
+    /** The median. Of two in the middle, the one that is nearer to this node's clock. */
+    private static Duration middle(List<Duration> sorted) {
+        if (sorted.isEmpty()) {
             return Duration.ZERO;
         }
-        List<Duration> middle =
-                List.of(offsets.get((offsets.size() - 1) / 2), offsets.get(offsets.size() / 2));
-        return Collections.min(middle, Comparator.comparing(Duration::abs));
-    }
-
-    private static Optional<Symptom> clock(
-            String part, String name, Optional<Duration> offset, Duration middle) {
-        return offset.map(it -> it.minus(middle))
-                .filter(it -> it.abs().compareTo(CLOCK_ERROR) > 0)
-                .map(it -> Symptom.of(Kind.CLOCK, part, name, it, false));
+        List<Duration> both =
+                List.of(sorted.get((sorted.size() - 1) / 2), sorted.get(sorted.size() / 2));
+        return Collections.min(both, Comparator.comparing(Duration::abs));
     }
 }

@@ -174,6 +174,13 @@ class SymptomsTest {
     }
 
     @Test
+    void namesTheMailboxNodeIfAllOtherClocksAgree() throws IOException {
+        HealthCheck check = start(Duration.ofSeconds(-25), false);
+        var _ = connect(mailboxName, "lmtp", ahead(Duration.ofSeconds(-25)));
+        awaitLines(check, "mailbox node " + mailboxName + ": its clock is 25.0 s ahead");
+    }
+
+    @Test
     void namesASlowStoreAndWhatAnyNodeHasFoundSick() throws IOException {
         HealthCheck check = start(Duration.ZERO, false);
         mailbox.tick(Optional.of(new StoreCondition(Duration.ofMillis(1500), false)));
