@@ -1,5 +1,6 @@
 package io.culver.mailbox.handover;
 
+import io.culver.model.probe.Delays;
 import io.culver.model.probe.Ejection;
 import io.culver.model.probe.Slowness;
 import io.culver.proto.routing.NodeCondition;
@@ -7,7 +8,9 @@ import io.culver.proto.routing.StoreCondition;
 import io.culver.proto.routing.Weight;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +25,13 @@ public final class Withdrawal {
     private final OwnWeight weight;
     private final Runnable rejoin;
     private final Ejection ejection = new Ejection();
+
+    /** For how many ticks each peer has been ready. */
+    private final Map<String, Integer> ages = new HashMap<>();
+
     private boolean isRejoining;
+
+    private volatile Optional<Boolean> readiness = Optional.empty();
     private volatile Optional<StoreCondition> condition = Optional.empty();
 
     /**
@@ -37,6 +46,10 @@ public final class Withdrawal {
 
     /** Another ready node, as this one sees it. */
     public record Peer(Weight weight, NodeCondition condition) {
+        boolean reports() {
+            return condition.store().isPresent();
+        }
+
         boolean isOut() {
             return weight.isPassedOver() || condition.hasFailingStore();
         }
@@ -55,8 +68,10 @@ public final class Withdrawal {
      * To be called once a tick.
      *
      * @param delay of this node's store
+     * @param ready the other nodes, by their names
      */
-    public synchronized void tick(Duration delay, List<Peer> peers) {
+    public synchronized void tick(Duration delay, Map<String, Peer> ready) {
+        List<Peer> peers = settled(ready);
         List<Duration> all = new ArrayList<>(List.of(delay));
         peers.forEach(it -> all.add(it.condition.storeDelay()));
         boolean wasEjected = ejection.isEjected();
@@ -76,6 +91,32 @@ public final class Withdrawal {
         }
         isRejoining &= weight.current().isJoining();
         condition = Optional.of(new StoreCondition(delay, isRejoining || ejection.isRecovering()));
+
+        boolean areMostReporting = 2 * peers.stream().filter(Peer::reports).count() >= all.size();
+        boolean isCutOff = ejection.isEjected() && Slowness.isFailing(delay);
+        readiness = areMostReporting ? Optional.of(!isCutOff) : Optional.empty();
+    }
+
+    /** Without nodes that have only just started: their first reports take a few ticks. */
+    private List<Peer> settled(Map<String, Peer> ready) {
+        ages.keySet().retainAll(ready.keySet());
+        List<Peer> settled = new ArrayList<>();
+        for (Map.Entry<String, Peer> peer : ready.entrySet()) {
+            if (ages.merge(peer.getKey(), 1, Integer::sum) > Delays.WINDOW
+                    || peer.getValue().reports()) {
+                settled.add(peer.getValue());
+            }
+        }
+        return settled;
+    }
+
+    /**
+     * Whether this node should count as ready; empty if too few others report their stores. It is
+     * not ready only while it alone has no store. Otherwise the first node to recover from an
+     * outage would be the only one in DNS, and get all accounts.
+     */
+    public Optional<Boolean> readiness() {
+        return readiness;
     }
 
     private static boolean areTooManyOut(List<Peer> peers) {

@@ -7,6 +7,7 @@ import io.culver.proto.routing.NodeCondition;
 import io.culver.proto.routing.Weight;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ class WithdrawalTest {
 
     private void start(int count) {
         for (int i = 0; i < count; i++) {
-            int number = i;
+            int number = nodes.size();
             var weight = new OwnWeight();
             weight.set(Weight.FULL);
             weights.add(weight);
@@ -51,11 +52,11 @@ class WithdrawalTest {
     @CanIgnoreReturnValue
     private List<Integer> tick(int count, int... millis) {
         for (int i = 0; i < count; i++) {
-            List<Withdrawal.Peer> all =
-                    IntStream.range(0, nodes.size()).mapToObj(this::seen).toList();
+            Map<String, Withdrawal.Peer> all = new HashMap<>();
+            IntStream.range(0, nodes.size()).forEach(it -> all.put("node " + it, seen(it)));
             for (int node = 0; node < millis.length; node++) {
-                List<Withdrawal.Peer> others = new ArrayList<>(all);
-                others.remove(node);
+                Map<String, Withdrawal.Peer> others = new HashMap<>(all);
+                others.remove("node " + node);
                 nodes.get(node).tick(Duration.ofMillis(millis[node]), others);
             }
             mostOut =
@@ -112,6 +113,29 @@ class WithdrawalTest {
         tick(2, 1, 1, 1);
         assertEquals(List.of(100, 100, 0), tick(6, 1, 1, FAILS));
         assertEquals(1, mostOut);
+    }
+
+    @Test
+    void aWithdrawnNodeStaysOutWhileAnotherOneStarts() {
+        start(2);
+        tick(30, 1, 1);
+        tick(30, 1, 1000);
+        start(1);
+        assertEquals(List.of(100, 0, 100), tick(3, 1, 1000));
+        assertEquals(List.of(100, 0, 100), tick(3, 1, 1000, 1));
+    }
+
+    @Test
+    void onlyANodeThatAloneHasNoStoreIsNotReady() {
+        startThree();
+        for (int i = 0; i < 60; i++) {
+            tick(1, FAILS, FAILS, FAILS);
+            assertEquals(Optional.of(true), nodes.get(1).readiness());
+        }
+        tick(30, 1, FAILS, 1);
+        assertEquals(Optional.of(false), nodes.get(1).readiness());
+        tick(1, 1, 1000, 1);
+        assertEquals(Optional.of(true), nodes.get(1).readiness());
     }
 
     @Test

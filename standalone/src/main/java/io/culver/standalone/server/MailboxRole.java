@@ -16,6 +16,7 @@ import io.culver.model.QuotaLimits;
 import io.culver.node.MailboxNode;
 import io.culver.node.NodeSettings;
 import io.culver.node.admin.account.RetentionRange;
+import io.culver.node.admin.cluster.HealthCheck;
 import io.culver.node.admin.sieve.RelaySetting;
 import io.culver.node.feature.bucket.access.ObjectsConfig;
 import io.culver.node.frame.api.Sensors;
@@ -124,7 +125,7 @@ final class MailboxRole {
         closers.add(membership.join());
         membership.watch(node.core().mail().store().layout(), probes);
         process.listens("mailbox", address);
-        start(started);
+        start(started, membership::readiness);
     }
 
     /** To be called before the store is opened, which may change its schema. */
@@ -152,7 +153,7 @@ final class MailboxRole {
                 tracing.serving(node.services()),
                 EnumSet.complementOf(EnumSet.of(MethodType.BIDI_STREAMING)),
                 node.core().threads());
-        start(started);
+        start(started, Optional::empty);
     }
 
     private MailboxNode open(SearchServiceClient search, Peers peers, Surroundings surroundings) {
@@ -249,13 +250,15 @@ final class MailboxRole {
         }
     }
 
-    private void start(Administration started) throws IOException {
+    private void start(Administration started, Supplier<Optional<Boolean>> inCluster)
+            throws IOException {
         var files = new AdministrationFiles(process.data());
         InetSocketAddress address =
                 Addresses.of(
                         "culver.administration", "127.0.0.1", settings.administration().port());
         started.listen(address, files);
-        process.management().decide(Management.STORE, started.node().health()::isReady);
+        HealthCheck health = started.node().health();
+        process.management().decide(Management.STORE, () -> health.isReady(inCluster.get()));
         started.node().start();
         administration = Optional.of(started);
     }

@@ -20,8 +20,8 @@ import io.grpc.ServerServiceDefinition;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -97,11 +97,12 @@ final class Membership {
     private void tick(StoreLayout store, ProbeService probes) {
         Map<String, Weight> weights = ring.routes().weights();
         Set<String> avoided = new HashSet<>();
-        List<Withdrawal.Peer> others = new ArrayList<>();
+        Map<String, Withdrawal.Peer> others = new HashMap<>();
         for (Map.Entry<String, NodeCondition> node : ring.conditions().entrySet()) {
             avoided.addAll(node.getValue().avoided().keySet());
             if (!peers.isOwn(node.getKey())) {
-                others.add(
+                others.put(
+                        node.getKey(),
                         new Withdrawal.Peer(
                                 weights.getOrDefault(node.getKey(), Weight.NONE), node.getValue()));
             }
@@ -113,6 +114,11 @@ final class Membership {
         if (weight.current().isPassedOver()) {
             joining.ifPresent(Thread::interrupt);
         }
+    }
+
+    /** See {@link Withdrawal#readiness}. */
+    Optional<Boolean> readiness() {
+        return withdrawal.readiness();
     }
 
     /** Ends the streams of callers. */

@@ -65,7 +65,8 @@ public record Health(
      *
      * @param part a role, {@code store}, {@code cassandra} for its nodes, or {@code bucket}
      * @param since when the node noticed it; absent if it has been so since the node's start
-     * @param lost the names of those that have vanished without stopping, or are too old
+     * @param lost the names of those that have vanished without stopping, are not reached, or are
+     *     too old
      */
     public record Shortfall(
             String part, int present, int expected, Optional<Instant> since, List<String> lost) {

@@ -44,7 +44,7 @@ public final class HealthCheck {
     private final Symptoms symptoms;
     private final BooleanSupplier isStandby;
     private final Clock clock;
-    private volatile boolean hasHadStore;
+
     private final Map<String, Instant> noticed = new ConcurrentHashMap<>();
 
     HealthCheck(
@@ -69,33 +69,21 @@ public final class HealthCheck {
     }
 
     /**
-     * For readiness checks, which thereby also note when the store went away. A node stays ready
-     * while most nodes have trouble with the store: otherwise the first one to recover would be the
-     * only one in DNS, and get all accounts.
+     * For readiness checks, which thereby also note when the store went away.
+     *
+     * @param inCluster the answer, if the node knows it by comparing itself with the others
      */
-    public boolean isReady() {
-        if (hasHadStore && isStoreSickForMost()) {
-            var _ = storeAwaySince(); // asks the store, but does not wait as long as the check may
-            return true;
+    public boolean isReady(Optional<Boolean> inCluster) {
+        if (inCluster.isEmpty()) {
+            store.refresh();
         }
-        store.refresh();
-        boolean responds = storeAwaySince().isEmpty();
-        if (responds) {
-            hasHadStore = true;
-        }
-        return responds || (hasHadStore && isStoreSickForMost());
+        return inCluster.orElse(storeAwaySince().isEmpty());
     }
 
     private boolean isStoreSickOnlyForSome() {
         List<Duration> delays = symptoms.storeDelays();
         return delays.stream().anyMatch(Slowness::isSound)
                 && !delays.stream().allMatch(Slowness::isSound);
-    }
-
-    private boolean isStoreSickForMost() {
-        int nodes = symptoms.mailboxNodes().size();
-        long sick = symptoms.storeDelays().stream().filter(it -> !Slowness.isSound(it)).count();
-        return nodes > 1 && 2 * sick > nodes;
     }
 
     /**
@@ -211,7 +199,23 @@ public final class HealthCheck {
                         .findFirst()
                         .map(Roster.Loss::time)
                         .or(() -> roster.lastDeparture(name)),
-                Stream.concat(losses.stream().map(Roster.Loss::name), tooOld(role)).toList());
+                Stream.concat(
+                                losses.isEmpty()
+                                        ? notReached(role)
+                                        : losses.stream().map(Roster.Loss::name),
+                                tooOld(role))
+                        .toList());
+    }
+
+    /** A mailbox node that hangs counts as lost only after most of a minute. */
+    private Stream<String> notReached(ProcessRole role) {
+        return process.mailbox().filter(_ -> role == ProcessRole.MAILBOX).map(Nodes::ring).stream()
+                .flatMap(ring ->
+                        ring.all().stream()
+                                .filter(it ->
+                                        !ring.ready().contains(it) && !ring.tooOld().contains(it)))
+                .sorted()
+                .map(it -> it + " (not reached)");
     }
 
     private Stream<String> tooOld(ProcessRole role) {

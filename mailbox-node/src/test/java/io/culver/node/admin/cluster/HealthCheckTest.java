@@ -95,7 +95,7 @@ class HealthCheckTest {
         assertEquals(Verdict.UNKNOWN, check.now().verdict());
         Instant time = clock.instant();
         responds.set(false);
-        assertFalse(check.isReady());
+        assertFalse(check.isReady(Optional.empty()));
         clock.advance(Duration.ofMinutes(1));
         assertSays(Verdict.DOWN, "store: does not respond since " + time);
     }
