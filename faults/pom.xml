@@ -33,6 +33,10 @@
       <artifactId>testcontainers</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.unboundid</groupId>
+      <artifactId>unboundid-ldapsdk</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.culver</groupId>
       <artifactId>culver-proto</artifactId>
       <scope>runtime</scope>

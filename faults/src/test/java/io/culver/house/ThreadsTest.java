@@ -51,6 +51,7 @@ class ThreadsTest {
                             "ContactPoints",
                             "DamagedFiles",
                             "DiskCleaner",
+                            "NodeProbes",
                             "RocksGuard",
                             "SlowCluster",
                             "UnsupportedNodes",

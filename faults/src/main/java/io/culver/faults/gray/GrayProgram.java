@@ -1,7 +1,7 @@
 package io.culver.faults.gray;
 
+import io.culver.file.PrivateFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +45,8 @@ public final class GrayProgram {
             List<GrayFault> some = faults.stream().filter(it -> it.needsRing() == hasRing).toList();
             if (!some.isEmpty()) {
                 Path folder =
-                        Files.createDirectory(Path.of(arguments[1], hasRing ? "ring" : "one"));
+                        PrivateFiles.createDirectories(
+                                Path.of(arguments[1], hasRing ? "ring" : "one"));
                 violations.addAll(run(Path.of(arguments[0]), folder, some, withAlerts));
             }
         }

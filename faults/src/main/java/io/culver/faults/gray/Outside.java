@@ -1,10 +1,6 @@
 package io.culver.faults.gray;
 
-import com.unboundid.ldap.listener.InMemoryDirectoryServer;
-import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
-import com.unboundid.ldap.listener.InMemoryListenerConfig;
-import com.unboundid.ldap.sdk.LDAPException;
-import com.unboundid.ldif.LDIFException;
+import io.culver.faults.gray.ldap.OneUserDirectory;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.net.SmtpSink;
 import io.culver.testkit.net.WebhookServer;
@@ -24,7 +20,7 @@ final class Outside implements AutoCloseable {
     private final FakeS3 second = new FakeS3();
     private final SmtpSink relay = new SmtpSink(0);
     private final WebhookServer webhook = new WebhookServer((_, _) -> 204).start();
-    private final InMemoryDirectoryServer ldap = directory();
+    private final OneUserDirectory ldap = new OneUserDirectory(LDAP_USER, GrayCluster.PASSWORD);
     private final Map<String, GrayLink> links = new HashMap<>();
 
     Outside() throws IOException {
@@ -32,34 +28,13 @@ final class Outside implements AutoCloseable {
         link("bucket-2", second.endpoint().getPort());
         link("relay", relay.address().getPort());
         link("webhook", webhook.address().getPort());
-        link("ldap", ldap.getListenPort());
+        link("ldap", ldap.port());
     }
 
     private void link(String name, int port) throws IOException {
         links.put(
                 name,
                 GrayLink.before(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
-    }
-
-    private static InMemoryDirectoryServer directory() throws IOException {
-        try {
-            var config = new InMemoryDirectoryServerConfig("dc=org");
-            config.setListenerConfigs(
-                    InMemoryListenerConfig.createLDAPConfig(
-                            "plain", InetAddress.getLoopbackAddress(), 0, null));
-            config.setSchema(null);
-            var server = new InMemoryDirectoryServer(config);
-            server.add("dn: dc=org", "objectClass: domain");
-            server.add(
-                    "dn: uid=" + LDAP_USER + ",dc=org",
-                    "objectClass: person",
-                    "uid: " + LDAP_USER,
-                    "userPassword: " + GrayCluster.PASSWORD);
-            server.startListening();
-            return server;
-        } catch (LDAPException | LDIFException e) {
-            throw new IOException("the LDAP server does not start", e);
-        }
     }
 
     Map<String, GrayLink> links() {
@@ -83,14 +58,14 @@ final class Outside implements AutoCloseable {
         keys.put("http.private-targets", "127.0.0.1");
         keys.put("ldap.servers", "ldap://" + address("ldap"));
         keys.put("ldap.start-tls", false);
-        keys.put("ldap.base", "dc=org");
+        keys.put("ldap.base", OneUserDirectory.BASE);
         keys.put("ldap.add-accounts", true);
         return keys;
     }
 
     @Override
     public void close() throws IOException {
-        ldap.shutDown(true);
+        ldap.close();
         webhook.close();
         relay.close();
         first.close();

@@ -29,6 +29,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -194,6 +195,11 @@ class ProbedNodesTest {
         call();
         assertEquals(List.of(other), called);
         assertEquals(Set.of(own, other), caller.ring().ready());
-        await(() -> probes.get(other).callers().getFirst().avoided().equals(List.of(own)));
+        await(() ->
+                Objects.requireNonNull(probes.get(other))
+                        .callers()
+                        .getFirst()
+                        .avoided()
+                        .equals(List.of(own)));
     }
 }

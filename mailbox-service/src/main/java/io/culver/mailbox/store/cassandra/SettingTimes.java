@@ -1,7 +1,5 @@
 package io.culver.mailbox.store.cassandra;
 
-import io.culver.accounts.limits.AccountLimit;
-import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.model.AccountId;
@@ -25,6 +23,9 @@ import java.util.function.LongSupplier;
 record SettingTimes(Registry registry, LongSupplier clock) {
     private static final String ROW = "last";
 
+    /** Each lost race is won by another writer of the same row. */
+    private static final int ATTEMPTS = 20;
+
     /**
      * A time that is further ahead came from a clock that was far off. Earlier versions could not
      * overwrite rows that follow it.
@@ -38,7 +39,7 @@ record SettingTimes(Registry registry, LongSupplier clock) {
     }
 
     private long take(String section) {
-        for (int attempt = 0; attempt < AccountLimits.LOST_RACES; attempt++) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Optional<Registry.Row> row = registry.find(section, ROW);
             long now = clock.getAsLong();
             long time =
@@ -50,7 +51,8 @@ record SettingTimes(Registry registry, LongSupplier clock) {
                 return time;
             }
         }
-        throw AccountLimit.LOST_RACES.refusal();
+        throw new MailException(
+                MailError.UNAVAILABLE, "Too many settings change at once; try again");
     }
 
     private boolean store(String section, Optional<Registry.Row> before, long time) {

@@ -18,10 +18,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
@@ -95,14 +93,18 @@ final class BucketReads {
         return isSlow || order.getFirst().isFailing() ? order.reversed() : order;
     }
 
+    private record Asked(Source source, Future<Optional<Octets>> answer) {}
+
     /** The requests for one range. It has taken room for one of them. */
     private final class Read implements AutoCloseable {
         private final Extent extent;
         private final Deque<Source> unasked;
         private final int needed;
         private final Race<Optional<Octets>> race = new Race<>(threads);
-        private final SequencedMap<Future<Optional<Octets>>, Source> running =
-                new LinkedHashMap<>();
+
+        /** The oldest first. */
+        private final List<Asked> running = new ArrayList<>();
+
         private final long end = System.nanoTime() + ObjectLimits.READ_TIME.toNanos();
         private int taken;
 
@@ -116,17 +118,16 @@ final class BucketReads {
         Optional<Octets> run(boolean mayAskBoth) {
             boolean hasFailed = false;
             askNext();
-            Optional<Future<Optional<Octets>>> early =
-                    mayAskBoth ? awaitOrAskBoth() : Optional.empty();
+            if (mayAskBoth) {
+                askBothIfLate();
+            }
             while (!running.isEmpty()) {
-                Future<Optional<Octets>> ended =
-                        early.filter(running::containsKey).orElseGet(this::awaitNext);
-                Source first = running.firstEntry().getValue();
-                Source source = running.remove(ended);
+                Source first = running.getFirst().source();
+                Asked ended = awaitNext();
                 try {
-                    Optional<Octets> found = Parallel.await(ended);
+                    Optional<Octets> found = Parallel.await(ended.answer());
                     if (found.isPresent()) {
-                        first.count(source == first);
+                        first.count(ended.source().equals(first));
                         return found;
                     }
                 } catch (BucketException _) {
@@ -144,36 +145,37 @@ final class BucketReads {
 
         private void askNext() {
             Source source = unasked.removeFirst();
-            running.put(race.begin(() -> source.read(extent)), source);
+            running.add(new Asked(source, race.begin(() -> source.read(extent))));
         }
 
-        private Optional<Future<Optional<Octets>>> awaitOrAskBoth() {
+        private void askBothIfLate() {
             Duration transfer = Duration.ofSeconds(extent.length()).dividedBy(PACE);
-            Optional<Future<Optional<Octets>>> ended =
-                    race.next(SecondRequests.PATIENCE.plus(transfer));
-            if (ended.isEmpty()
-                    && !unasked.isEmpty()
-                    && budget.trySpend()
-                    && free.tryAcquire(needed)) {
+            boolean isLate =
+                    !unasked.isEmpty()
+                            && race.next(SecondRequests.PATIENCE.plus(transfer)).isEmpty();
+            if (isLate && budget.trySpend() && free.tryAcquire(needed)) {
                 taken += needed;
                 askNext();
             }
-            return ended;
         }
 
-        /** A bucket that trickles has failed, although none of its own time limits has ended. */
-        private Future<Optional<Octets>> awaitNext() {
-            Optional<Future<Optional<Octets>>> ended =
-                    race.next(Duration.ofNanos(end - System.nanoTime()));
-            if (ended.isEmpty()) {
-                Source source = running.firstEntry().getValue();
-                source.failed(
-                        extent,
-                        new BucketException(
-                                source.bucket, BucketFault.AWAY, "it sends too slowly"));
-                throw unavailable();
-            }
-            return ended.get();
+        /**
+         * Removes a request that has ended. A bucket that trickles fails here, as none of its own
+         * time limits ends.
+         */
+        private Asked awaitNext() {
+            do {
+                for (int i = 0; i < running.size(); i++) {
+                    if (running.get(i).answer().isDone()) {
+                        return running.remove(i);
+                    }
+                }
+            } while (race.next(Duration.ofNanos(end - System.nanoTime())).isPresent());
+            Source source = running.getFirst().source();
+            source.failed(
+                    extent,
+                    new BucketException(source.bucket, BucketFault.AWAY, "it sends too slowly"));
+            throw unavailable();
         }
 
         @Override
