@@ -51,6 +51,8 @@ enum GrayFault {
     private final String links;
     private final Sickness sickness;
     private final String named;
+
+    @SuppressWarnings("ImmutableEnumChecker") // made by List.of
     private final List<Work> dependent;
 
     /**

@@ -164,7 +164,9 @@ final class GrayLink implements AutoCloseable {
         try {
             for (Piece it = pieces.take(); it.octets.hasRemaining(); it = pieces.take()) {
                 TimeUnit.NANOSECONDS.sleep(it.due - System.nanoTime());
-                write(it.octets.array(), to.getOutputStream());
+                var octets = new byte[it.octets.remaining()];
+                it.octets.get(octets);
+                write(octets, to.getOutputStream());
             }
         } catch (IOException | InterruptedException _) {
             // The other side is gone.

@@ -17,6 +17,8 @@ final class LightLoad implements AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofSeconds(1).dividedBy(6);
 
+    private static final List<Work> IN_TURN = List.of(Work.values());
+
     private final Users users;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
@@ -74,7 +76,7 @@ final class LightLoad implements AutoCloseable {
 
     private void beginNext() {
         int turn = attempts.size();
-        Work work = Work.values()[turn % Work.values().length];
+        Work work = IN_TURN.get(turn % IN_TURN.size());
         var attempt = new Attempt(work, Users.nameOf(work, turn));
         attempts.add(attempt);
         clients.execute(() -> run(attempt));
