@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
-import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +44,7 @@ class GrayStormIT {
                         GrayFault.FIRST_BUCKET_TRICKLING,
                         GrayFault.ALL_STORES_SLOW,
                         GrayFault.ALL_STORES_CUT);
-        assertCopes(Map.of(), GrayCluster.MAILBOXES, all.subList(0, ProofSize.of(1, all.size())));
+        assertCopes(Map.of(), GrayCluster.MAILBOXES, all);
     }
 
     /** It knows no probes, but refuses them as late as it answers calls. */
