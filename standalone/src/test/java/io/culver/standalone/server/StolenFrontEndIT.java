@@ -237,7 +237,8 @@ class StolenFrontEndIT {
             for (var method : methods()) {
                 String name = method.getFullMethodName();
                 // A front end makes these calls for itself, with no user's grant.
-                boolean isOwn = name.matches(".*(Weights/(Follow|Leave)|Dialogues/Follow)");
+                boolean isOwn =
+                        name.matches(".*(Weights/(Follow|Leave)|Dialogues/Follow|Probes/Probe)");
                 if (LOGINS.contains(name) || isOwn) {
                     continue;
                 }
