@@ -134,10 +134,11 @@ class CutDirectoryIT {
     @TestFactory
     Stream<DynamicTest> eachIsCutAtEachStatement() {
         List<Scene> scenes = AccountScenes.directory();
-        // A row that does not exist has no version. So a late INSERT finds it as it was, after a
-        // deletion.
+        // A late INSERT into login finds the row missing again after a deletion. And a late DELETE
+        // in
+        // the registry finds its value again after an undeletion. ADR 0110
         scenes.stream()
-                .filter(it -> it.name.matches("account (add|undelete) .*"))
+                .filter(it -> it.name.matches("account (add|delete|undelete) .*"))
                 .forEach(Scene::then);
         return CutOperationsTest.tests(
                 scenes, CutDirectoryIT::emptied, folder, !ProofSize.isFull());
