@@ -28,7 +28,8 @@ import java.util.regex.Pattern;
 /**
  * Stands before a ring of one Cassandra node, counts statements, and delays requests. The driver
  * keeps using the address through which it found that node. Statements about Cassandra's own tables
- * and about the schema are not counted.
+ * and about the schema are not counted, nor are the probes that each mailbox node sends once a
+ * second.
  */
 public final class CqlProxy implements AutoCloseable {
     private static final Pattern TABLE =
@@ -195,7 +196,7 @@ public final class CqlProxy implements AutoCloseable {
             return Optional.ofNullable(prepared.get(statement))
                     .or(() -> {
                         Matcher name = TABLE.matcher(statement);
-                        return name.find()
+                        return name.find() && !statement.contains(" AS probe ")
                                 ? Optional.of(
                                         new Kind(
                                                 name.group(1),

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -29,7 +30,7 @@ final class NodeProbes {
     /** No such section exists. Each has other replicas. */
     private static final String READ =
             """
-            SELECT name FROM registry WHERE section = ? LIMIT 1
+            SELECT name AS probe FROM registry WHERE section = ? LIMIT 1
             """;
 
     /** Nodes that are probed in turn in each tick. Those that seem slow are probed in each. */
@@ -54,10 +55,9 @@ final class NodeProbes {
         var probes = new NodeProbes(session);
         var driver = (InternalDriverContext) session.getContext();
         long tick = Slowness.TICK.toMillis();
-        var _ =
-                driver.getNettyOptions()
-                        .adminEventExecutorGroup()
-                        .scheduleWithFixedDelay(probes::tick, tick, tick, TimeUnit.MILLISECONDS);
+        // This executor ends with the session.
+        ScheduledExecutorService executor = driver.getNettyOptions().adminEventExecutorGroup();
+        var _ = executor.scheduleWithFixedDelay(probes::tick, tick, tick, TimeUnit.MILLISECONDS);
         return probes;
     }
 
