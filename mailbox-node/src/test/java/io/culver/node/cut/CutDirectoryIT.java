@@ -18,6 +18,7 @@ import io.culver.node.feature.standby.Hook;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.SharedCassandra;
+import io.culver.storage.cassandra.WriteDeadline;
 import io.culver.testkit.proof.Proof;
 import io.culver.testkit.proof.ProofSize;
 import java.nio.file.Path;
@@ -87,7 +88,17 @@ class CutDirectoryIT {
             return call.get();
         }
         String name = nameOf((Statement<?>) arguments.getFirst());
-        Optional<Fault> met = knife.meet(name, !name.startsWith("SELECT"));
+        Knife present = knife;
+        boolean wasPausedBefore = present.wasPaused();
+        Optional<Fault> met = present.meet(name, !name.startsWith("SELECT"));
+        if (!wasPausedBefore
+                && present.wasPaused()
+                && arguments.getFirst() instanceof BoundStatement held
+                && held.getPreparedStatement()
+                        .getVariableDefinitions()
+                        .contains(WriteDeadline.VARIABLE)) {
+            return Optional.of(session.executeAsync(aged(held)));
+        }
         if (met.isEmpty()) {
             return call.get();
         }
@@ -97,6 +108,14 @@ class CutDirectoryIT {
         }
         var _ = ((CompletionStage<?>) call.get().orElseThrow()).toCompletableFuture().join();
         return Optional.of(CompletableFuture.failedFuture(new DriverTimeoutException("unknown")));
+    }
+
+    /**
+     * Only the clock of the scene has advanced during a pause. This does the same for Cassandra's.
+     */
+    private static BoundStatement aged(BoundStatement held) {
+        long deadline = held.getLong(WriteDeadline.VARIABLE);
+        return held.setLong(WriteDeadline.VARIABLE, deadline - IntentLimits.ABANDONED.toMillis());
     }
 
     private static String nameOf(Statement<?> statement) {
@@ -133,15 +152,8 @@ class CutDirectoryIT {
     @Proof
     @TestFactory
     Stream<DynamicTest> eachIsCutAtEachStatement() {
-        List<Scene> scenes = AccountScenes.directory();
-        // A late INSERT into login finds the row missing again after a deletion. And a late DELETE
-        // in
-        // the registry finds its value again after an undeletion. ADR 0110
-        scenes.stream()
-                .filter(it -> it.name.matches("account (add|delete|undelete) .*"))
-                .forEach(Scene::then);
         return CutOperationsTest.tests(
-                scenes, CutDirectoryIT::emptied, folder, !ProofSize.isFull());
+                AccountScenes.directory(), CutDirectoryIT::emptied, folder, !ProofSize.isFull());
     }
 
     /** The deletion was sent in time, and arrives when another node has restored the account. */

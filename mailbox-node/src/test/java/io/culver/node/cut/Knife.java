@@ -51,6 +51,11 @@ final class Knife implements Hook {
         return struck.isPresent() && fault == Fault.DEAD;
     }
 
+    /** Whether the node has hung while the clock of the scene advanced, and runs again. */
+    boolean wasPaused() {
+        return struck.isPresent() && fault == Fault.PAUSED && woken.getCount() == 0;
+    }
+
     void wake() {
         woken.countDown();
     }

@@ -54,7 +54,7 @@ class LateRequestsTest extends WorldFixture {
                     @Override
                     public <Q, R> ClientCall<Q, R> interceptCall(
                             MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-                        world.clock.advance(TimeLimit.OF_CHANGE.plusSeconds(1));
+                        world.clock.advance(TimeLimit.UNTIL_LAST_EFFECT.plusSeconds(1));
                         return next.newCall(method, options);
                     }
                 };
@@ -83,7 +83,7 @@ class LateRequestsTest extends WorldFixture {
     void aWokenNodeStopsBeforeItLearnsThatItsCallerIsGone() {
         FutureTask<String> request =
                 IntentScenes.pause(world, "account disable {account:$ada}", "AccountDirectory");
-        world.clock.advance(TimeLimit.OF_CHANGE.plusSeconds(1));
+        world.clock.advance(TimeLimit.UNTIL_LAST_EFFECT.plusSeconds(1));
         world.knife.wake();
         assertThrows(ExecutionException.class, request::get);
         assertFalse(isDisabled());
@@ -130,7 +130,7 @@ class LateRequestsTest extends WorldFixture {
                         || Arrays.toString(thread.getStackTrace())
                                 .matches(".*parkNanos.*awaitEnd.*"));
         assertFalse(request.isDone());
-        world.clock.advance(TimeLimit.OF_CHANGE.plusSeconds(1));
+        world.clock.advance(TimeLimit.UNTIL_LAST_EFFECT.plusSeconds(1));
         assertEquals(MailError.OUTCOME_UNKNOWN, request.get());
         channel.shutdownNow();
     }

@@ -3,6 +3,7 @@ package io.culver.storage.cassandra;
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.NodeUnavailableException;
 import com.datastax.oss.driver.api.core.RequestThrottlingException;
+import com.datastax.oss.driver.api.core.servererrors.FunctionFailureException;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import com.datastax.oss.driver.api.core.servererrors.UnavailableException;
 import io.culver.model.MailError;
@@ -44,6 +45,7 @@ public enum CasOutcome {
     static CasOutcome of(@Nullable Throwable failure) {
         return switch (failure) {
             case AllNodesFailedException all when isUnsent(all) -> NOT_DONE;
+            case FunctionFailureException _ -> NOT_DONE; // after a WriteDeadline
             case QueryValidationException _, RequestThrottlingException _, UnavailableException _ ->
                     NOT_DONE;
             case null, default -> UNKNOWN;

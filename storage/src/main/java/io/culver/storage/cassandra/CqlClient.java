@@ -1,6 +1,8 @@
 package io.culver.storage.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.connection.ClosedConnectionException;
+import com.datastax.oss.driver.api.core.connection.HeartbeatException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BatchStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
@@ -32,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -253,15 +256,46 @@ public final class CqlClient implements AutoCloseable {
         }
     }
 
+    /**
+     * Executes a conditional write that has a {@link WriteDeadline}. Under a {@link WritePermit},
+     * it takes effect within {@link WriteDeadline#WINDOW} or never. The deadline is by the clock of
+     * the coordinator, so no other clock matters.
+     */
+    public CasOutcome conditionallyInTime(BoundStatement write) {
+        if (WritePermit.current().equals(WritePermit.NONE)) {
+            return conditionally(write.setLong(WriteDeadline.VARIABLE, Long.MAX_VALUE));
+        }
+        AsyncResultSet clock;
+        try {
+            clock =
+                    page(
+                            send(
+                                    SimpleStatement.newInstance(WriteDeadline.CLOCK)
+                                            .setIdempotent(true)),
+                            deadline);
+        } catch (MailException _) {
+            return CasOutcome.NOT_DONE;
+        }
+        long end = Objects.requireNonNull(clock.one()).getLong(0) + WriteDeadline.WINDOW.toMillis();
+        Node coordinator = clock.getExecutionInfo().getCoordinator();
+        return conditionally(
+                write.setLong(WriteDeadline.VARIABLE, end).setNode(coordinator),
+                WriteDeadline.WINDOW);
+    }
+
     /** Executes a conditional write, without retries. */
     public CasOutcome conditionally(Statement<?> write) {
+        return conditionally(write, Duration.ZERO);
+    }
+
+    private CasOutcome conditionally(Statement<?> write, Duration afterLostConnection) {
         if (!slow.allows()) {
             return CasOutcome.NOT_DONE;
         }
         WritePermit permit = WritePermit.current();
         permit.require();
         CompletionStage<AsyncResultSet> answer = slow.timed(session.executeAsync(write));
-        CasOutcome outcome = outcome(() -> await(answer, deadline));
+        CasOutcome outcome = outcome(() -> awaitWrite(answer, afterLostConnection));
         if (outcome == CasOutcome.APPLIED || outcome == CasOutcome.UNKNOWN) {
             permit.noteWrite();
         }
@@ -277,6 +311,29 @@ public final class CqlClient implements AutoCloseable {
         CompletionStage<AsyncResultSet> answer = send(write);
         long sent = System.nanoTime();
         return outcome(() -> awaitUnlessUnresponsive(answer, sent));
+    }
+
+    /**
+     * A write can still arrive over a connection that was given up. So that failure is reported
+     * later.
+     */
+    private AsyncResultSet awaitWrite(
+            CompletionStage<AsyncResultSet> answer, Duration afterLostConnection)
+            throws ExecutionException, TimeoutException {
+        long end = System.nanoTime() + afterLostConnection.toNanos();
+        try {
+            return await(answer, deadline);
+        } catch (ExecutionException e) {
+            boolean isLost =
+                    e.getCause() instanceof ClosedConnectionException
+                            || e.getCause() instanceof HeartbeatException;
+            while (isLost
+                    && end - System.nanoTime() > 0
+                    && !Thread.currentThread().isInterrupted()) {
+                LockSupport.parkNanos(end - System.nanoTime());
+            }
+            throw e;
+        }
     }
 
     private CasOutcome outcome(Answer answer) {

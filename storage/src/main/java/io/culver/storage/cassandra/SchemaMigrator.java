@@ -54,8 +54,7 @@ final class SchemaMigrator {
                     "V017__registry.cql",
                     "V018__event_position.cql",
                     "V019__thread_link.cql",
-                    "V020__slim_meta.cql",
-                    "V021__login_version.cql");
+                    "V020__slim_meta.cql");
 
     /**
      * Recorded while some mail may be in a bucket only. It has no file, but follows {@link #FILES},

@@ -4,8 +4,6 @@ import static com.datastax.oss.driver.api.core.ConsistencyLevel.LOCAL_QUORUM;
 import static com.datastax.oss.driver.api.core.ConsistencyLevel.LOCAL_SERIAL;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
-import io.culver.accounts.limits.AccountLimit;
-import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DeletionIndex;
@@ -168,25 +166,13 @@ final class CassandraAccountDirectory implements AccountDirectory {
     @Override
     public boolean delete(LoginName name, Instant time) {
         Optional<Keyed> row = row(name);
-        for (int attempt = 0; row.isPresent(); attempt++) {
-            if (attempt == AccountLimits.LOST_RACES) {
-                throw AccountLimit.LOST_RACES.refusal();
-            }
-            if (delete(row.get(), time)) {
-                return true;
-            }
-            // A login may have renewed the password's hash meanwhile.
-            AccountId account = row.get().entry().account();
-            row = row(name).filter(it -> it.entry().account().equals(account));
+        if (row.isEmpty()) {
+            return false;
         }
-        return false;
-    }
-
-    private boolean delete(Keyed row, Instant time) {
-        List<Claim> claims = claims(row, row.entry().names());
-        var deletion = new Deletion(row.entry(), time);
+        List<Claim> claims = claims(row.get(), row.get().entry().names());
+        var deletion = new Deletion(row.get().entry(), time);
         putDeletion(deletion);
-        CasOutcome outcome = accounts.delete(row);
+        CasOutcome outcome = accounts.delete(row.get());
         if (outcome == CasOutcome.APPLIED || outcome == CasOutcome.UNKNOWN) {
             keepRecord(deletion);
         }

@@ -7,6 +7,7 @@ import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
+import io.culver.storage.cassandra.WriteDeadline;
 import java.util.List;
 
 /**
@@ -17,8 +18,8 @@ import java.util.List;
 final class CredentialTable implements CredentialStore {
     private static final String INSERT =
             """
-            INSERT INTO credential (account_id, id, value)
-            VALUES (:account, :id, :value) IF NOT EXISTS
+            UPDATE credential SET value = :value WHERE account_id = :account AND id = :id
+            IF value = null
             """;
     private static final String REPLACE =
             """
@@ -27,12 +28,14 @@ final class CredentialTable implements CredentialStore {
             """;
     private static final String DELETE =
             """
-            DELETE FROM credential WHERE account_id = :account AND id = :id IF EXISTS
+            DELETE FROM credential WHERE account_id = :account AND id = :id IF value != null
             """;
     private static final String SELECT =
             """
             SELECT id, value FROM credential WHERE account_id = :account
             """;
+
+    private static final String IN_TIME = WriteDeadline.onBlob("value");
 
     private final CqlClient client;
     private final PreparedStatement insert;
@@ -42,9 +45,9 @@ final class CredentialTable implements CredentialStore {
 
     CredentialTable(CqlClient client) {
         this.client = client;
-        insert = client.prepare(INSERT);
-        replace = client.prepare(REPLACE);
-        delete = client.prepare(DELETE);
+        insert = client.prepare(INSERT + IN_TIME);
+        replace = client.prepare(REPLACE + IN_TIME);
+        delete = client.prepare(DELETE + IN_TIME);
         select = client.prepare(SELECT);
     }
 
@@ -60,7 +63,7 @@ final class CredentialTable implements CredentialStore {
 
     @Override
     public boolean add(AccountId account, StoredCredential credential) {
-        return client.conditionally(
+        return client.conditionallyInTime(
                         insert.bind()
                                 .setUuid("account", account.value())
                                 .setString("id", credential.id())
@@ -70,7 +73,7 @@ final class CredentialTable implements CredentialStore {
 
     @Override
     public boolean replace(AccountId account, StoredCredential expected, Octets next) {
-        return client.conditionally(
+        return client.conditionallyInTime(
                         replace.bind()
                                 .setUuid("account", account.value())
                                 .setString("id", expected.id())
@@ -82,7 +85,7 @@ final class CredentialTable implements CredentialStore {
 
     @Override
     public boolean delete(AccountId account, String id) {
-        return client.conditionally(
+        return client.conditionallyInTime(
                         delete.bind().setUuid("account", account.value()).setString("id", id))
                 .isApplied();
     }

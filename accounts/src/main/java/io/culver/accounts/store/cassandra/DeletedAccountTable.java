@@ -9,6 +9,7 @@ import io.culver.model.AccountId;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.TokenRanges;
+import io.culver.storage.cassandra.WriteDeadline;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -31,7 +32,7 @@ final class DeletedAccountTable {
             """;
     private static final String DELETE =
             """
-            DELETE FROM deleted_account WHERE account_id = :account IF EXISTS
+            DELETE FROM deleted_account WHERE account_id = :account IF deleted_at != null
             """;
     private static final String LIST =
             """
@@ -47,6 +48,8 @@ final class DeletedAccountTable {
 
     private static final int PAGE_ROWS = 500;
 
+    private static final String IN_TIME = WriteDeadline.onText("password_hash");
+
     private final CqlClient client;
     private final PreparedStatement write;
     private final PreparedStatement delete;
@@ -56,8 +59,8 @@ final class DeletedAccountTable {
 
     DeletedAccountTable(CqlClient client) {
         this.client = client;
-        write = client.prepare(WRITE);
-        delete = client.prepare(DELETE);
+        write = client.prepare(WRITE + IN_TIME);
+        delete = client.prepare(DELETE + IN_TIME);
         find = client.prepare(FIND);
         list = client.prepare(LIST);
         listRange = client.prepare(LIST_RANGE);
@@ -68,7 +71,7 @@ final class DeletedAccountTable {
         DirectoryEntry entry = deletion.entry();
         var row = new LoginTable.Keyed(entry.login(), entry);
         var _ =
-                client.conditionally(
+                client.conditionallyInTime(
                                 LoginTable.withNames(write.bind(), row, "names", "disabled")
                                         .setUuid("account", entry.account().value())
                                         .setString("login", entry.login().value())
@@ -83,7 +86,9 @@ final class DeletedAccountTable {
     }
 
     void delete(AccountId account) {
-        var _ = client.conditionally(delete.bind().setUuid("account", account.value())).isApplied();
+        var _ =
+                client.conditionallyInTime(delete.bind().setUuid("account", account.value()))
+                        .isApplied();
     }
 
     void forEach(Consumer<Deletion> visitor) {

@@ -4,7 +4,6 @@ import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
-import com.datastax.oss.driver.api.core.uuid.Uuids;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.PasswordHash;
@@ -14,11 +13,11 @@ import io.culver.storage.cassandra.CasOutcome;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.TokenRanges;
+import io.culver.storage.cassandra.WriteDeadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,30 +27,27 @@ import java.util.stream.Stream;
  * first, or the account's id if another row had that key. If the account has other names, they are
  * in the row. Written conditionally only and listed at LOCAL_QUORUM. Callers choose the consistency
  * level of other reads: with LOCAL_SERIAL, changes are linearizable.
- *
- * <p>Each write sets a new version, and requires the one that was read. So a write that arrives
- * late changes nothing, even if the row has its old values again.
  */
 final class LoginTable {
     private static final String INSERT =
             """
-            INSERT INTO login (login, account_id, password_hash, names, disabled, version)
-            VALUES (:login, :account, :hash, :names, :disabled, :version) IF NOT EXISTS
+            UPDATE login SET account_id = :account, password_hash = :hash, names = :names,
+            disabled = :disabled WHERE login = :login IF account_id = null
             """;
     private static final String UPDATE =
             """
-            UPDATE login SET password_hash = :hash, names = :names, disabled = :disabled, version = :version
+            UPDATE login SET password_hash = :hash, names = :names, disabled = :disabled
             WHERE login = :login
             IF account_id = :account AND password_hash = :old_hash
-            AND names = :old_names AND disabled = :old_disabled AND version = :old_version
+            AND names = :old_names AND disabled = :old_disabled
             """;
     private static final String DELETE =
             """
-            DELETE FROM login WHERE login = :login IF account_id = :account AND version = :old_version
+            DELETE FROM login WHERE login = :login IF account_id = :account
             """;
     private static final String SELECT =
             """
-            SELECT login, account_id, password_hash, names, disabled, version FROM login
+            SELECT login, account_id, password_hash, names, disabled FROM login
             WHERE login = :login
             """;
     private static final String LIST =
@@ -77,6 +73,8 @@ final class LoginTable {
 
     private static final int PAGE_ROWS = 500;
 
+    private static final String IN_TIME = WriteDeadline.onText("password_hash");
+
     private final CqlClient client;
     private final PreparedStatement insert;
     private final PreparedStatement update;
@@ -89,9 +87,9 @@ final class LoginTable {
 
     LoginTable(CqlClient client) {
         this.client = client;
-        insert = client.prepare(INSERT);
-        update = client.prepare(UPDATE);
-        delete = client.prepare(DELETE);
+        insert = client.prepare(INSERT + IN_TIME);
+        update = client.prepare(UPDATE + IN_TIME);
+        delete = client.prepare(DELETE + IN_TIME);
         select = client.prepare(SELECT);
         list = client.prepare(LIST);
         listRange = client.prepare(LIST_RANGE);
@@ -99,27 +97,18 @@ final class LoginTable {
         listAfter = client.prepare(LIST_AFTER);
     }
 
-    /**
-     * An account and the key of its row.
-     *
-     * @param version absent in lists, and if no version from 0.7 on has written the row
-     */
-    record Keyed(LoginName key, DirectoryEntry entry, Optional<UUID> version) {
-        Keyed(LoginName key, DirectoryEntry entry) {
-            this(key, entry, Optional.empty());
-        }
-
+    /** An account and the key of its row. */
+    record Keyed(LoginName key, DirectoryEntry entry) {
         boolean has(LoginName name) {
             return entry.login().equals(name) || entry.aliases().contains(name);
         }
     }
 
     CasOutcome insert(Keyed row) {
-        return client.conditionally(
+        return client.conditionallyInTime(
                 withNames(insert.bind(), row, "names", "disabled")
                         .setString("login", row.key.value())
                         .setUuid("account", row.entry.account().value())
-                        .setUuid("version", Uuids.random())
                         .setString("hash", row.entry.hash().phc()));
     }
 
@@ -127,21 +116,18 @@ final class LoginTable {
     CasOutcome replace(Keyed old, DirectoryEntry entry) {
         BoundStatement names =
                 withNames(update.bind(), new Keyed(old.key, entry), "names", "disabled");
-        return client.conditionally(
+        return client.conditionallyInTime(
                 withNames(names, old, "old_names", "old_disabled")
                         .setString("login", old.key.value())
                         .setUuid("account", old.entry.account().value())
                         .setString("hash", entry.hash().phc())
-                        .setUuid("version", Uuids.random())
-                        .setUuid("old_version", old.version.orElse(null))
                         .setString("old_hash", old.entry.hash().phc()));
     }
 
-    /** Deletes a row that is still the same. */
+    /** Deletes a row if it belongs to this account. */
     CasOutcome delete(Keyed row) {
-        return client.conditionally(
+        return client.conditionallyInTime(
                 delete.bind()
-                        .setUuid("old_version", row.version.orElse(null))
                         .setString("login", row.key.value())
                         .setUuid("account", row.entry.account().value()));
     }
@@ -152,8 +138,7 @@ final class LoginTable {
                                 .setString("login", key.value())
                                 .setConsistencyLevel(level)
                                 .setIdempotent(true))
-                .map(row ->
-                        new Keyed(key, entry(row), Optional.ofNullable(row.getUuid("version"))));
+                .map(row -> new Keyed(key, entry(row)));
     }
 
     void forEach(Consumer<DirectoryEntry> visitor) {

@@ -11,6 +11,7 @@ import io.culver.model.Octets;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.TokenRanges;
+import io.culver.storage.cassandra.WriteDeadline;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,8 @@ import java.util.stream.Stream;
 final class RegistryTable implements Registry {
     private static final String INSERT =
             """
-            INSERT INTO registry (section, name, value) VALUES (:section, :name, :value) IF NOT EXISTS
+            UPDATE registry SET value = :value WHERE section = :section AND name = :name
+            IF value = null
             """;
     private static final String REPLACE =
             """
@@ -65,6 +67,8 @@ final class RegistryTable implements Registry {
             DELETE FROM registry USING TIMESTAMP :written WHERE section = :section
             """;
 
+    private static final String IN_TIME = WriteDeadline.onBlob("value");
+
     /** One deletion of an intent in so many merges the tombstones of its section. */
     private static final int ONE_IN = 64;
 
@@ -89,9 +93,9 @@ final class RegistryTable implements Registry {
 
     RegistryTable(CqlClient client) {
         this.client = client;
-        insert = client.prepare(INSERT);
-        replace = client.prepare(REPLACE);
-        delete = client.prepare(DELETE);
+        insert = client.prepare(INSERT + IN_TIME);
+        replace = client.prepare(REPLACE + IN_TIME);
+        delete = client.prepare(DELETE + IN_TIME);
         scanRange = client.prepare(SCAN_RANGE);
         scan = client.prepare(SCAN);
         find = client.prepare(FIND);
@@ -172,7 +176,7 @@ final class RegistryTable implements Registry {
             throw CqlClient.unavailable();
         }
         try {
-            return client.conditionally(statement).isApplied();
+            return client.conditionallyInTime(statement).isApplied();
         } finally {
             turn.unlock();
         }

@@ -7,6 +7,7 @@ import io.culver.model.AccountId;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.TokenRanges;
+import io.culver.storage.cassandra.WriteDeadline;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,13 +21,13 @@ import java.util.function.BiConsumer;
 final class SharedWithTable implements SharingRecords {
     private static final String INSERT =
             """
-            INSERT INTO shared_with (user_id, owner_id, owner_login) VALUES (:user, :owner, :login)
-            IF NOT EXISTS
+            UPDATE shared_with SET owner_login = :login WHERE user_id = :user AND owner_id = :owner
+            IF owner_login = null
             """;
     private static final String UPDATE =
             """
             UPDATE shared_with SET owner_login = :login WHERE user_id = :user AND owner_id = :owner
-            IF EXISTS
+            IF owner_login != null
             """;
     private static final String SELECT =
             """
@@ -48,10 +49,12 @@ final class SharedWithTable implements SharingRecords {
             """;
     private static final String DELETE =
             """
-            DELETE FROM shared_with WHERE user_id = :user AND owner_id = :owner IF EXISTS
+            DELETE FROM shared_with WHERE user_id = :user AND owner_id = :owner IF owner_login != null
             """;
 
     private static final int PAGE_ROWS = 500;
+
+    private static final String IN_TIME = WriteDeadline.onText("owner_login");
 
     private final CqlClient client;
     private final PreparedStatement insert;
@@ -64,10 +67,10 @@ final class SharedWithTable implements SharingRecords {
 
     SharedWithTable(CqlClient client) {
         this.client = client;
-        insert = client.prepare(INSERT);
-        update = client.prepare(UPDATE);
+        insert = client.prepare(INSERT + IN_TIME);
+        update = client.prepare(UPDATE + IN_TIME);
         select = client.prepare(SELECT);
-        delete = client.prepare(DELETE);
+        delete = client.prepare(DELETE + IN_TIME);
         scanRange = client.prepare(SCAN_RANGE);
         scan = client.prepare(SCAN);
         find = client.prepare(FIND);
@@ -99,7 +102,7 @@ final class SharedWithTable implements SharingRecords {
     }
 
     private boolean write(PreparedStatement statement, AccountId user, Owner owner) {
-        return client.conditionally(
+        return client.conditionallyInTime(
                         statement
                                 .bind()
                                 .setUuid("user", user.value())
@@ -111,7 +114,7 @@ final class SharedWithTable implements SharingRecords {
     @Override
     public void delete(AccountId user, AccountId owner) {
         var _ =
-                client.conditionally(
+                client.conditionallyInTime(
                                 delete.bind()
                                         .setUuid("user", user.value())
                                         .setUuid("owner", owner.value()))

@@ -1,6 +1,7 @@
 package io.culver.node.frame.grpc;
 
 import io.culver.proto.GrpcErrors;
+import io.culver.storage.cassandra.WriteDeadline;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -87,8 +88,9 @@ final class LimitedRequest extends ClientStreamTracer.Factory implements ClientI
             return;
         }
         // The steps are counted, as the clock may be set back.
-        long steps = TimeLimit.OF_CHANGE.dividedBy(STEP);
-        while (steps-- >= 0 && !clock.instant().isAfter(end)) {
+        long steps = TimeLimit.UNTIL_LAST_EFFECT.dividedBy(STEP);
+        Instant lastEffect = end.plus(WriteDeadline.WINDOW);
+        while (steps-- >= 0 && !clock.instant().isAfter(lastEffect)) {
             LockSupport.parkNanos(STEP.toNanos());
         }
     }

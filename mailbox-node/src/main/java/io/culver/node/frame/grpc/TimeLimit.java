@@ -8,6 +8,7 @@ import io.culver.node.frame.api.OperationType;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.storage.WritePermit;
+import io.culver.storage.cassandra.WriteDeadline;
 import io.grpc.Context;
 import io.grpc.StatusException;
 import java.time.Clock;
@@ -24,6 +25,9 @@ import java.util.function.Supplier;
 public final class TimeLimit {
     /** From sending a request to its last write. Clocks may differ by half a minute. */
     public static final Duration OF_CHANGE = Duration.ofSeconds(40);
+
+    /** The last write may need a while to reach the store. */
+    public static final Duration UNTIL_LAST_EFFECT = OF_CHANGE.plus(WriteDeadline.WINDOW);
 
     /** Identifies the cause between processes. The node's time follows. */
     private static final String LATE = "the request arrived after its time limit, at ";
