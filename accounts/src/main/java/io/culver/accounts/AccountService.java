@@ -366,4 +366,9 @@ public final class AccountService implements AutoCloseable {
     public boolean hasLdapFailed() {
         return ldap.hasFailedLately();
     }
+
+    /** Sends no request. */
+    public List<String> slowServers() {
+        return ldap.slowServers();
+    }
 }

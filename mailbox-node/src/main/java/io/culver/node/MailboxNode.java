@@ -127,15 +127,7 @@ public final class MailboxNode implements AutoCloseable {
                                             it.listing,
                                             it.walks.accounts())),
                     topic(DialogueTopic.COMMANDS, it -> new DialogueTopic(it.core.dialogues())),
-                    topic(
-                            ClusterTopic.COMMANDS,
-                            it ->
-                                    ClusterTopic.of(
-                                            it.core,
-                                            it.process,
-                                            it.tasks,
-                                            it.objects,
-                                            it.sites::servesNoUsers)),
+                    topic(ClusterTopic.COMMANDS, MailboxNode::cluster),
                     topic(FiguresTopic.COMMANDS, it -> it.figures),
                     topic(Commands.none(), it -> LastBackupTopic.of(it.core)),
                     topic(Commands.none(), it -> SpamTopic.of(it.core, it.settings.spamFilter())),
@@ -375,6 +367,16 @@ public final class MailboxNode implements AutoCloseable {
 
     public HoldTopic holds() {
         return holds;
+    }
+
+    private ClusterTopic cluster() {
+        return ClusterTopic.of(
+                core,
+                process,
+                tasks,
+                objects,
+                sites::servesNoUsers,
+                events.webhooks()::slowServers);
     }
 
     public HealthCheck health() {

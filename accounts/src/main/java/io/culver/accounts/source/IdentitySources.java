@@ -2,6 +2,8 @@ package io.culver.accounts.source;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
+import io.culver.model.probe.SlowCalls;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +47,11 @@ public record IdentitySources(
          */
         default boolean hasFailedLately() {
             return false;
+        }
+
+        /** See {@link SlowCalls#servers}. */
+        default List<String> slowServers() {
+            return List.of();
         }
 
         /** Otherwise, {@link #entries} means nothing. */

@@ -44,8 +44,9 @@ enum GrayFault {
             Work.LDAP_LOGIN),
     SECOND_BUCKET_HANGING("bucket-2", Sickness.HANGING, ""),
     LDAP_HANGING("ldap", Sickness.HANGING, "ldap", Work.LDAP_LOGIN),
-    RELAY_HANGING("relay", Sickness.HANGING, "", Work.REDIRECT),
-    WEBHOOK_HANGING("webhook", Sickness.HANGING, ""),
+    RELAY_HANGING("relay", Sickness.HANGING, "relay", Work.REDIRECT),
+    LDAP_LATE("ldap", Sickness.LATE, "ldap", Work.LDAP_LOGIN),
+    WEBHOOK_HANGING("webhook", Sickness.HANGING, "webhook"),
     CASSANDRA_NODE_LATE("cassandra-2", Sickness.LATE, "cassandra node 127.0.31.2");
 
     private final String links;

@@ -3,6 +3,7 @@ package io.culver.lmtp.relay;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.PortableAddresses;
+import io.culver.model.probe.SlowCalls;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.URLName;
@@ -78,9 +79,14 @@ final class SmtpConnection extends SMTPTransport {
     }
 
     /** Connects and greets. */
-    synchronized void open() {
+    void open(SlowCalls slowCalls) {
+        var _ = slowCalls.time("relay", this::greet);
+    }
+
+    private synchronized SmtpConnection greet() {
         try {
             connect();
+            return this;
         } catch (MessagingException e) {
             String cause = e.getCause() instanceof UnknownHostException ? ": no such host" : "";
             throw failure(MailError.UNAVAILABLE, "The relay cannot be reached" + cause, e);

@@ -3,6 +3,7 @@ package io.culver.lmtp.relay;
 import io.culver.lmtp.store.Content;
 import io.culver.lmtp.store.ShortContent;
 import io.culver.model.PortableAddresses;
+import io.culver.model.probe.SlowCalls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,8 +16,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class SmtpRelay implements Relay {
     private final InetSocketAddress server;
     private final Clock clock;
+    private final SlowCalls slowCalls;
 
-    public SmtpRelay(InetSocketAddress server, Clock clock) {
+    public SmtpRelay(InetSocketAddress server, Clock clock, SlowCalls slowCalls) {
+        this.slowCalls = slowCalls;
         this.server = server;
         this.clock = clock;
     }
@@ -24,7 +27,7 @@ public final class SmtpRelay implements Relay {
     @Override
     public Connection connect() {
         var smtp = new SmtpConnection(server, SmtpConnection.LAST_DOT, SmtpConnection.LAST_DOT);
-        smtp.open();
+        smtp.open(slowCalls);
         return new Transactions(smtp, clock);
     }
 

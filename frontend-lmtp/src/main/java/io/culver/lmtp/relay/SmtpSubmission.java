@@ -6,6 +6,7 @@ import io.culver.model.MailException;
 import io.culver.model.email.MailEnvelope;
 import io.culver.model.email.SetError;
 import io.culver.model.email.SubmissionRelay;
+import io.culver.model.probe.SlowCalls;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -15,7 +16,8 @@ import java.util.Objects;
 import java.util.SequencedMap;
 
 /** Sends the mail of users by SMTP, each message on a connection of its own. */
-public record SmtpSubmission(InetSocketAddress server) implements SubmissionRelay {
+public record SmtpSubmission(InetSocketAddress server, SlowCalls slowCalls)
+        implements SubmissionRelay {
     /** For each reply of the MTA before the message: a user waits. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -23,7 +25,7 @@ public record SmtpSubmission(InetSocketAddress server) implements SubmissionRela
     public void submit(
             MailEnvelope envelope, InputStream message, DataSize size, boolean hasUtf8Header) {
         try (var smtp = new SmtpConnection(server, PATIENCE, SmtpConnection.LAST_DOT)) {
-            smtp.open();
+            smtp.open(slowCalls);
             // RFC 1870 §4
             String most = Objects.requireNonNullElse(smtp.getExtensionParameter("SIZE"), "");
             if (most.matches("[1-9][0-9]{0,17}") && size.octets() > Long.parseLong(most)) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.lmtp.store.ShortContent;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.probe.SlowCalls;
 import io.culver.testkit.net.SmtpSink;
 import jakarta.mail.Multipart;
 import jakarta.mail.Session;
@@ -56,7 +57,9 @@ class SmtpRelayTest {
 
     private static Relay relay(SmtpSink sink) {
         return new SmtpRelay(
-                sink.address(), Clock.fixed(Instant.parse("2026-01-02T12:30:45Z"), ZoneOffset.UTC));
+                sink.address(),
+                Clock.fixed(Instant.parse("2026-01-02T12:30:45Z"), ZoneOffset.UTC),
+                new SlowCalls(Clock.systemUTC()));
     }
 
     private static SmtpSink.Mail forward(SmtpSink sink, String from, String to, String message) {
@@ -293,7 +296,7 @@ class SmtpRelayTest {
         mta.reply(SmtpSink.DOT, ended::join);
         var lastDot = Duration.ofSeconds(3);
         try (var smtp = new SmtpConnection(mta.address(), lastDot.dividedBy(2), lastDot)) {
-            smtp.open();
+            smtp.open(new SlowCalls(Clock.systemUTC()));
             smtp.begin(ADA, BOB, false, false);
             long begun = System.nanoTime();
             var message = new ByteArrayInputStream(PLAIN.getBytes(UTF_8));
@@ -309,7 +312,9 @@ class SmtpRelayTest {
     void aRelayWhoseNameIsUnknownIsAwayForNow() {
         var relay =
                 new SmtpRelay(
-                        InetSocketAddress.createUnresolved("relay.invalid", 25), Clock.systemUTC());
+                        InetSocketAddress.createUnresolved("relay.invalid", 25),
+                        Clock.systemUTC(),
+                        new SlowCalls(Clock.systemUTC()));
         var failure = assertThrows(MailException.class, relay::connect);
         assertEquals(MailError.UNAVAILABLE, failure.error());
         assertTrue(String.valueOf(failure.getMessage()).contains("no such host: relay.invalid"));

@@ -51,7 +51,8 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
             String name,
             Optional<Duration> clockOffset,
             Duration leastDelay,
-            List<String> avoided) {}
+            List<String> avoided,
+            List<String> slowServers) {}
 
     public ProbeService(InstantSource clock) {
         this.clock = clock;
@@ -124,10 +125,12 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
                         .filter(it -> it > 0)
                         .map(it -> Duration.ofMillis(it - clock.millis())),
                 Duration.ofMillis(Integer.toUnsignedLong(request.getLeastDelayMillis())),
-                request.getAvoidedNodesList().stream()
-                        .limit(NODES)
-                        .map(it -> LogText.of(it, NAME_LENGTH))
-                        .toList());
+                names(request.getAvoidedNodesList()),
+                names(request.getSlowServersList()));
+    }
+
+    private static List<String> names(List<String> sent) {
+        return sent.stream().limit(NODES).map(it -> LogText.of(it, NAME_LENGTH)).toList();
     }
 
     /** The probes of one caller. */

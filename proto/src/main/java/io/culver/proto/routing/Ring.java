@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,7 @@ public final class Ring {
     private volatile Map<String, NodeCondition> conditions = Map.of();
     private volatile Optional<InstantSource> clock = Optional.empty();
     private volatile List<String> tooOld = List.of();
+    private volatile Supplier<List<String>> slowServers = List::of;
     private volatile Optional<Introduction> introduction = Optional.empty();
 
     Ring(Set<String> ready, boolean isWeighted) {
@@ -95,6 +97,15 @@ public final class Ring {
     /** As {@link #listen}, for each tick, after {@link #conditions} has its results. */
     public void listenToProbes(Runnable listener) {
         probeListeners.add(listener);
+    }
+
+    /** Lets the probes name the outside servers that this process finds slow. */
+    public void report(Supplier<List<String>> servers) {
+        slowServers = servers;
+    }
+
+    List<String> slowServers() {
+        return slowServers.get();
     }
 
     boolean usesTls() {

@@ -103,7 +103,10 @@ final class FrontendRoles {
                                         config,
                                         transport,
                                         mailbox,
-                                        LmtpConfigs.relay(settings.lmtp(), process.clock()),
+                                        LmtpConfigs.relay(
+                                                settings.lmtp(),
+                                                process.clock(),
+                                                process.slowCalls()),
                                         this::opId,
                                         process.clock(),
                                         process.meters())));

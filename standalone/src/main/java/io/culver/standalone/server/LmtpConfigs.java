@@ -6,6 +6,7 @@ import io.culver.lmtp.relay.Relay;
 import io.culver.lmtp.relay.SmtpRelay;
 import io.culver.model.DataSize;
 import io.culver.model.NameForm;
+import io.culver.model.probe.SlowCalls;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.FilterSettings;
 import io.culver.standalone.config.LimitSettings;
@@ -49,10 +50,13 @@ final class LmtpConfigs {
     }
 
     /** The MTA for mail that Sieve scripts send. */
-    static Relay relay(LmtpSettings settings, Clock clock) {
+    static Relay relay(LmtpSettings settings, Clock clock, SlowCalls slowCalls) {
         return settings.relay().isEmpty()
                 ? Relay.NONE
-                : new SmtpRelay(Addresses.parseHost("culver.lmtp.relay", settings.relay()), clock);
+                : new SmtpRelay(
+                        Addresses.parseHost("culver.lmtp.relay", settings.relay()),
+                        clock,
+                        slowCalls);
     }
 
     private static String hostName() {

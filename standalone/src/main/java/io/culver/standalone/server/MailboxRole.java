@@ -13,6 +13,7 @@ import io.culver.mailbox.handover.Roster;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
 import io.culver.model.QuotaLimits;
+import io.culver.model.email.SubmissionRelay;
 import io.culver.node.MailboxNode;
 import io.culver.node.NodeSettings;
 import io.culver.node.admin.account.RetentionRange;
@@ -88,7 +89,8 @@ final class MailboxRole {
                 new Sensors(
                         Optional.of(roster),
                         Optional.of(probes),
-                        ExpectedProcesses.in(settings.management().expectedProcesses()));
+                        ExpectedProcesses.in(settings.management().expectedProcesses()),
+                        process.slowCalls()::servers);
         Function<Supplier<Channel>, Surroundings> around =
                 own ->
                         new Surroundings(
@@ -146,7 +148,12 @@ final class MailboxRole {
                                         new SearchServiceClient(search),
                                         Peers.NONE,
                                         new Surroundings(
-                                                process.data(), own, search, Optional.empty())));
+                                                process.data(),
+                                                own,
+                                                search,
+                                                Optional.empty(),
+                                                Sensors.ofOneProcess(
+                                                        process.slowCalls()::servers))));
         MailboxNode node = started.node();
         new SitePort(process).listen(node);
         local.start(
@@ -186,6 +193,13 @@ final class MailboxRole {
                 : node.get();
     }
 
+    private Optional<SubmissionRelay> submissionRelay() {
+        return Optional.of(settings.lmtp().relay())
+                .filter(it -> !it.isEmpty())
+                .map(it -> Addresses.parseHost("culver.lmtp.relay", it))
+                .map(it -> new SmtpSubmission(it, process.slowCalls()));
+    }
+
     private NodeSettings ofTopics() {
         return new NodeSettings(
                 settings.expiry().periods(),
@@ -194,13 +208,7 @@ final class MailboxRole {
                 settings.throttle().limits(),
                 settings.accounts().passwordRules(),
                 new SieveLanguage(settings.filters().limits()),
-                new RelaySetting(
-                        Optional.of(settings.lmtp().relay())
-                                .filter(it -> !it.isEmpty())
-                                .map(it ->
-                                        new SmtpSubmission(
-                                                Addresses.parseHost("culver.lmtp.relay", it))),
-                        settings.jmap().checkedRecipients()),
+                new RelaySetting(submissionRelay(), settings.jmap().checkedRecipients()),
                 new SitePort(process).config(),
                 settings.console().config(settings.setup().servers()),
                 settings.console().notices(),

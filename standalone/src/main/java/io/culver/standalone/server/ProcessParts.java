@@ -1,5 +1,6 @@
 package io.culver.standalone.server;
 
+import io.culver.model.probe.SlowCalls;
 import io.culver.proto.routing.Introduction;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.config.Role;
@@ -24,6 +25,7 @@ final class ProcessParts {
     private final Closers closers = new Closers();
     private final SecureRandom random = new SecureRandom();
     private final Clock clock;
+    private final SlowCalls slowCalls;
     private final MeterRegistry meters;
     private final Tracing tracing;
     private final Management management;
@@ -34,6 +36,7 @@ final class ProcessParts {
     ProcessParts(Settings settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
+        this.slowCalls = new SlowCalls(clock);
         this.meters = settings.context().getBean(MeterRegistry.class);
         this.tracing = Tracing.of(settings.tracing(), settings.server().role(), closers);
         this.management = new Management(settings);
@@ -42,6 +45,11 @@ final class ProcessParts {
 
     Settings settings() {
         return settings;
+    }
+
+    /** Times the calls to the relay. */
+    SlowCalls slowCalls() {
+        return slowCalls;
     }
 
     Role role() {

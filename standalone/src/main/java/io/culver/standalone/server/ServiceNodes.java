@@ -45,6 +45,7 @@ final class ServiceNodes {
                 service == ProcessRole.MAILBOX ? Nodes.weightedRing(builder) : Nodes.ring(builder);
         ring.introduce(process.introduction(), trust.callsWithTls());
         ring.probeWith(process.clock());
+        ring.report(process.slowCalls()::servers);
         ManagedChannel channel;
         try {
             channel = builder.build();

@@ -23,6 +23,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Neighbour;
 import io.culver.model.Secret;
+import io.culver.model.probe.SlowCalls;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,6 +51,8 @@ public final class LdapPasswords
     /** What the filter has in place of the user's name. */
     private static final String USER = "{user}";
 
+    private static final String SERVER = "ldap";
+
     /** Results of a bind that are about the user, not about the server. RFC 4513 §5.1.3 */
     private static final Set<ResultCode> REFUSALS =
             Set.of(
@@ -64,6 +67,7 @@ public final class LdapPasswords
     private final LDAPConnectionPool searches;
     private final LDAPConnectionPool binds;
     private final Outage outage;
+    private final SlowCalls slowCalls;
     private volatile Instant lastFailure = Instant.EPOCH;
     private final Clock clock;
     private final Consumer<Duration> pause;
@@ -80,6 +84,7 @@ public final class LdapPasswords
         this.config = config;
         this.clock = clock;
         this.pause = pause;
+        slowCalls = new SlowCalls(clock);
         if (!config.filter().contains(USER)) {
             throw new IllegalArgumentException(
                     "the filter %s has no {user} for the user's name, as in (uid={user})"
@@ -106,6 +111,10 @@ public final class LdapPasswords
         if (password.length() == 0 || password.length() > AccountLimits.PASSWORD_OCTETS) {
             return Optional.empty();
         }
+        return slowCalls.time(SERVER, () -> findAndBind(user, password));
+    }
+
+    private Optional<ExternalUser> findAndBind(LoginName user, Secret password) {
         try {
             Optional<SearchResultEntry> entry = entry(user);
             boolean isRight = bindEvenly(entry, password);
@@ -118,6 +127,10 @@ public final class LdapPasswords
 
     @Override
     public Optional<LoginName> find(LoginName address) {
+        return slowCalls.time(SERVER, () -> loginOf(address));
+    }
+
+    private Optional<LoginName> loginOf(LoginName address) {
         try {
             Optional<SearchResultEntry> entry = entry(address);
             outage.end();
@@ -183,6 +196,11 @@ public final class LdapPasswords
     @Override
     public boolean hasFailedLately() {
         return outage.isOn() && lastFailure.plus(LATELY).isAfter(clock.instant());
+    }
+
+    @Override
+    public List<String> slowServers() {
+        return slowCalls.servers();
     }
 
     private MailException unavailable(LDAPException cause) {

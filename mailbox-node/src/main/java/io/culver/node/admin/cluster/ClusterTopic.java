@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The state of the cluster. */
 public record ClusterTopic(
@@ -55,8 +56,8 @@ public record ClusterTopic(
             Surroundings process,
             TaskTopic tasks,
             BucketTopic objects,
-            BooleanSupplier isStandby) {
-
+            BooleanSupplier isStandby,
+            Supplier<List<String>> slowWebhooks) {
         return new ClusterTopic(
                 core.node().peers(),
                 core.watches(),
@@ -75,7 +76,7 @@ public record ClusterTopic(
                         .blobs()
                         .compaction()
                         .map(it -> new UntunedTables(it, core.node().meters())),
-                healthOf(core, process, objects.configured(), isStandby));
+                healthOf(core, process, objects.configured(), isStandby, slowWebhooks));
     }
 
     @Override
@@ -87,7 +88,8 @@ public record ClusterTopic(
             MailboxService core,
             Surroundings process,
             Optional<ObjectCommands> objects,
-            BooleanSupplier isStandby) {
+            BooleanSupplier isStandby,
+            Supplier<List<String>> slowWebhooks) {
         Clock clock = core.node().clock();
         AccountDirectory directory = core.accounts().store().directory();
         var probe = new StoreProbe(it -> directory.findQuickly(it), core.threads());
@@ -96,7 +98,12 @@ public record ClusterTopic(
                         process,
                         core.mail().store().layout(),
                         () -> objects.map(ObjectCommands::slow).orElse(List.of()),
-                        core.accounts()::hasLdapFailed);
+                        core.accounts()::hasLdapFailed,
+                        () ->
+                                Stream.concat(
+                                                core.accounts().slowServers().stream(),
+                                                slowWebhooks.get().stream())
+                                        .toList());
         var check =
                 new HealthCheck(
                         symptoms,

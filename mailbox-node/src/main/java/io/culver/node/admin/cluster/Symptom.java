@@ -8,8 +8,8 @@ import java.util.Optional;
  * A part that is there, but slow or wrong.
  *
  * @param part {@code mailbox}, {@code search}, {@code cassandra}, {@code store}, {@code bucket},
- *     {@code ldap} or {@code front-end}
- * @param name of the node, bucket or process; empty for the store and LDAP
+ *     {@code ldap}, {@code relay}, {@code webhook} or {@code front-end}
+ * @param name of the node, bucket, receiver or process; empty for the other parts
  * @param millis the delay, or how far the clock is ahead; otherwise 0
  * @param by a process that avoids the node
  * @param passedOver whether the answering node sends it no work

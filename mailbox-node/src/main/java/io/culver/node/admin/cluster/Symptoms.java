@@ -28,12 +28,14 @@ import java.util.function.Supplier;
  * Finds the {@link Symptom}s in what this node knows from probes. Calls nobody, and never blocks.
  *
  * @param slowBuckets their names
+ * @param slowServers the other outside servers that the node's topics find slow
  */
 record Symptoms(
         Surroundings process,
         Supplier<StoreLayout> layout,
         Supplier<List<String>> slowBuckets,
-        BooleanSupplier hasLdapFailed) {
+        BooleanSupplier hasLdapFailed,
+        Supplier<List<String>> slowServers) {
     /** If each clock is this near to the middle one, any two differ by at most half a minute. */
     private static final Duration CLOCK_ERROR = Duration.ofSeconds(15);
 
@@ -42,6 +44,7 @@ record Symptoms(
     private static final String FRONT_END = "front-end";
     private static final String LDAP = "ldap";
     private static final String BUCKET = "bucket";
+    private static final String SLOW = "slow ";
 
     List<Symptom> find() {
         List<Symptom> found = new ArrayList<>();
@@ -110,10 +113,14 @@ record Symptoms(
 
     /** What this node has found sick itself, as probes pass it on. */
     List<String> sickNeighbours() {
-        List<String> own =
-                new ArrayList<>(hasLdapFailed.getAsBoolean() ? List.of(LDAP) : List.of());
+        Set<String> own = new TreeSet<>(hasLdapFailed.getAsBoolean() ? List.of(LDAP) : List.of());
         slowBuckets.get().forEach(it -> own.add(BUCKET + " " + it));
-        return own;
+        slowServers.get().forEach(it -> own.add(SLOW + it));
+        process.sensors().slowServers().get().forEach(it -> own.add(SLOW + it));
+        for (ProbeService.Report caller : callers()) {
+            caller.slowServers().forEach(it -> own.add(SLOW + it));
+        }
+        return List.copyOf(own);
     }
 
     private List<Symptom> ofNeighbours() {
@@ -123,6 +130,16 @@ record Symptoms(
         for (String it : all) {
             if (it.equals(LDAP)) {
                 found.add(Symptom.of(Kind.FAILING, LDAP, "", Duration.ZERO, false));
+            } else if (it.startsWith(SLOW)) {
+                String server = it.substring(SLOW.length());
+                String part = server.split(" ", 2)[0];
+                found.add(
+                        Symptom.of(
+                                Kind.SLOW,
+                                part,
+                                server.substring(part.length()).strip(),
+                                Duration.ZERO,
+                                false));
             } else if (it.startsWith(BUCKET + " ")) {
                 found.add(
                         Symptom.of(
@@ -155,10 +172,13 @@ record Symptoms(
         return found;
     }
 
+    private List<ProbeService.Report> callers() {
+        return process.sensors().probes().map(ProbeService::callers).orElse(List.of());
+    }
+
     /** Nodes are callers too, but are known better by the names in the rings. */
     private List<ProbeService.Report> frontEnds() {
-        return process.sensors().probes().stream()
-                .flatMap(it -> it.callers().stream())
+        return callers().stream()
                 .filter(it ->
                         !it.name().startsWith(MAILBOX + " ") && !it.name().startsWith(SEARCH + " "))
                 .sorted(Comparator.comparing(ProbeService.Report::name))

@@ -2,6 +2,7 @@ package io.culver.node.feature.webhook;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.probe.SlowCalls;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.node.feature.webhook.feed.EventBatch;
 import io.culver.node.feature.webhook.feed.EventCaller;
@@ -13,10 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -28,6 +31,7 @@ public final class Webhooks implements EventCaller {
     private final ExecutorService threads;
     private final Clock clock;
     private final ReceiverOwners owners;
+    private final SlowCalls slowCalls;
 
     /** By whether they use TLS. */
     private final Map<Boolean, Poster> posters = new HashMap<>();
@@ -39,6 +43,7 @@ public final class Webhooks implements EventCaller {
         this.threads = threads;
         this.clock = clock;
         owners = new ReceiverOwners(clock);
+        slowCalls = new SlowCalls(clock);
     }
 
     ReceiverOwners owners() {
@@ -74,10 +79,18 @@ public final class Webhooks implements EventCaller {
         if (ended.isPresent()) {
             return ended;
         }
-        return post(
-                receiver.address().orElseThrow(),
-                call.headers(),
-                call.body().getBytes(StandardCharsets.UTF_8));
+        byte[] body = call.body().getBytes(StandardCharsets.UTF_8);
+        Supplier<Optional<Refusal>> post =
+                () -> post(receiver.address().orElseThrow(), call.headers(), body);
+        // One customer's server must not degrade the verdict for the whole cluster.
+        return receiver.name().domain().isPresent()
+                ? post.get()
+                : slowCalls.time("webhook " + receiver.name().value(), post);
+    }
+
+    /** The slow receivers of all domains. */
+    public List<String> slowServers() {
+        return slowCalls.servers();
     }
 
     /** As {@link #call}, with any body. */

@@ -2,6 +2,7 @@ package io.culver.node.frame.api;
 
 import io.culver.mailbox.handover.Roster;
 import io.culver.proto.routing.ProbeService;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -12,10 +13,16 @@ import java.util.function.Supplier;
  * @param roster absent in a process with all roles
  * @param probes has what the callers report; absent in a process with all roles
  * @param expected the least number of processes of each role, as far as it is configured
+ * @param slowServers the outside servers that the process itself finds slow
  */
 public record Sensors(
         Optional<Roster> roster,
         Optional<ProbeService> probes,
-        Supplier<Map<String, Integer>> expected) {
-    public static final Sensors NONE = new Sensors(Optional.empty(), Optional.empty(), Map::of);
+        Supplier<Map<String, Integer>> expected,
+        Supplier<List<String>> slowServers) {
+    public static final Sensors NONE = ofOneProcess(List::of);
+
+    public static Sensors ofOneProcess(Supplier<List<String>> slowServers) {
+        return new Sensors(Optional.empty(), Optional.empty(), Map::of, slowServers);
+    }
 }

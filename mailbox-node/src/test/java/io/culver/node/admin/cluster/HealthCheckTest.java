@@ -39,10 +39,11 @@ class HealthCheckTest {
                     () -> channel,
                     one,
                     Optional.of(one),
-                    new Sensors(Optional.of(roster), Optional.empty(), () -> expected));
+                    new Sensors(Optional.of(roster), Optional.empty(), () -> expected, List::of));
     private final HealthCheck check =
             new HealthCheck(
-                    new Symptoms(process, MemoryStore.open().layout(), List::of, () -> false),
+                    new Symptoms(
+                            process, MemoryStore.open().layout(), List::of, () -> false, List::of),
                     new StoreWatch(responds::get, Runnable::run, clock),
                     () -> false,
                     () -> false,

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -49,8 +50,10 @@ class SymptomsTest {
     private final ManualClock clock = new ManualClock();
     private final ProbeService mailbox = new ProbeService(clock);
     private final InProcessNames names = new InProcessNames();
+    private final List<String> slowForCallers = new CopyOnWriteArrayList<>();
     private final List<Runnable> stops = new ArrayList<>();
     private final List<String> slowBuckets = new ArrayList<>();
+    private final List<String> slowServers = new CopyOnWriteArrayList<>();
     private final String searchName = "search-" + UUID.randomUUID();
     private final String mailboxName = "mailbox-" + UUID.randomUUID();
 
@@ -129,6 +132,7 @@ class SymptomsTest {
         var builder = InProcessChannelBuilder.forTarget(names.getDefaultScheme() + ":///" + name);
         Ring ring = Nodes.ring(builder);
         ring.introduce(new Introduction(role, "host-1", role), false);
+        ring.report(() -> List.copyOf(slowForCallers));
         ring.probeWith(own);
         ManagedChannel channel = builder.build();
         stops.add(channel::shutdownNow);
@@ -145,9 +149,14 @@ class SymptomsTest {
                         () -> fail("no call is made"),
                         connect(searchName, "mailbox", clock),
                         Optional.of(connect(mailboxName, "mailbox", clock)),
-                        new Sensors(Optional.empty(), Optional.of(mailbox), Map::of));
+                        new Sensors(Optional.empty(), Optional.of(mailbox), Map::of, List::of));
         var symptoms =
-                new Symptoms(process, MemoryStore.open().layout(), () -> slowBuckets, () -> false);
+                new Symptoms(
+                        process,
+                        MemoryStore.open().layout(),
+                        () -> slowBuckets,
+                        () -> false,
+                        () -> slowServers);
         return new HealthCheck(
                 symptoms,
                 new StoreWatch(() -> true, Runnable::run, clock),
@@ -198,5 +207,13 @@ class SymptomsTest {
         assertEquals(
                 "OK: this site is not the primary, and serves no users; nothing is missing",
                 start(Duration.ZERO, true).now().line());
+    }
+
+    @Test
+    void namesTheOutsideServersThatThisNodeOrACallerFindsSlow() throws IOException {
+        HealthCheck check = start(Duration.ZERO, false);
+        slowServers.addAll(List.of("ldap", "webhook crm"));
+        slowForCallers.add("relay");
+        awaitLines(check, "ldap: slow", "relay: slow", "webhook crm: slow");
     }
 }
