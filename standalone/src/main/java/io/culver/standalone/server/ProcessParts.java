@@ -1,6 +1,7 @@
 package io.culver.standalone.server;
 
 import io.culver.model.probe.SlowCalls;
+import io.culver.model.share.ProcessorShares;
 import io.culver.proto.routing.Introduction;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.config.Role;
@@ -41,6 +42,8 @@ final class ProcessParts {
         this.tracing = Tracing.of(settings.tracing(), settings.server().role(), closers);
         this.management = new Management(settings);
         closers.add(new LogMetrics(meters));
+        ShareMetrics.register(
+                closers.add(new SpareCarriers(ProcessorShares.OF_THIS_PROCESS::progress)), meters);
     }
 
     Settings settings() {

@@ -1,0 +1,88 @@
+package io.culver.standalone.server;
+
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import jdk.management.VirtualThreadSchedulerMXBean;
+
+/**
+ * Adds carriers for virtual threads while all are taken by work that does not give way, such as a
+ * library's. The system then shares the processor among them, so that other requests go on. ADR
+ * 0111
+ */
+final class SpareCarriers implements AutoCloseable {
+    /** A stall lasts for two such intervals before a carrier is added. */
+    private static final Duration BUSY_CHECK = Duration.ofMillis(10);
+
+    private static final Duration IDLE_CHECK = Duration.ofMillis(50);
+
+    /** After this time without a stall, one is taken back. */
+    private static final Duration KEPT = Duration.ofSeconds(1);
+
+    /** Two users with all their requests of JMAP, and as many again. */
+    private static final int MOST = 32;
+
+    /** Servers of one JVM share its scheduler. */
+    private static final VirtualThreadSchedulerMXBean SCHEDULER =
+            ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+
+    private static final int USUAL = SCHEDULER.getParallelism();
+
+    private final LongSupplier progress;
+    private final Thread thread =
+            Thread.ofPlatform().name("spare-carriers").daemon().unstarted(this::watch);
+    private volatile int added;
+
+    /**
+     * @param progress changes whenever a request begins or gives way
+     */
+    SpareCarriers(LongSupplier progress) {
+        this.progress = progress;
+        thread.start();
+    }
+
+    int added() {
+        return added;
+    }
+
+    private void watch() {
+        long seen = 0;
+        int stalledChecks = 0;
+        long lastChange = System.nanoTime();
+        while (!Thread.currentThread().isInterrupted()) {
+            boolean areAllTaken =
+                    SCHEDULER.getMountedVirtualThreadCount() >= SCHEDULER.getParallelism();
+            long now = progress.getAsLong();
+            // Under an overload of short requests, threads wait too, but more carriers would not
+            // help.
+            boolean isStalled =
+                    areAllTaken && now == seen && SCHEDULER.getQueuedVirtualThreadCount() > 0;
+            seen = now;
+            stalledChecks = isStalled ? stalledChecks + 1 : 0;
+            if (stalledChecks >= 2 && added < MOST) {
+                change(1);
+                lastChange = System.nanoTime();
+            } else if (!areAllTaken
+                    && added > 0
+                    && System.nanoTime() - lastChange > KEPT.toNanos()) {
+                change(-1);
+                lastChange = System.nanoTime();
+            }
+            LockSupport.parkNanos((areAllTaken || added > 0 ? BUSY_CHECK : IDLE_CHECK).toNanos());
+        }
+        change(-added);
+    }
+
+    private synchronized void change(int more) {
+        added += more;
+        SCHEDULER.setParallelism(Math.max(USUAL, SCHEDULER.getParallelism() + more));
+        // The pool starts a carrier only when it gets a task.
+        Thread.startVirtualThread(() -> {});
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}
