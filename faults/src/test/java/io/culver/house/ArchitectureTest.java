@@ -16,6 +16,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.lang.ArchCondition;
 import java.nio.file.Files;
+import java.text.Normalizer;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -265,6 +266,25 @@ class ArchitectureTest {
                         .should()
                         .dependOnClassesThat()
                         .resideInAPackage("io.culver.mailbox.store.."));
+    }
+
+    /** Java's takes quadratic time. The exceptions pass it only short texts. */
+    @Test
+    void textsAreNormalizedInLinearTime() {
+        check(
+                noClasses()
+                        .that()
+                        .resideOutsideOfPackages(
+                                "io.culver.testkit..", "io.culver.perf..", "io.culver.faults..")
+                        .and()
+                        .haveNameNotMatching(
+                                ".*\\.(Normalization|FoldedCharacters|UnicodeCasemap|OpaqueString|ScramSha256)")
+                        .should()
+                        .callMethod(
+                                Normalizer.class,
+                                "normalize",
+                                CharSequence.class,
+                                Normalizer.Form.class));
     }
 
     @Test

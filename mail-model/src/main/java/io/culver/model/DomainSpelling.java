@@ -79,8 +79,8 @@ public final class DomainSpelling {
 
     /** As users' input is mapped. RFC 5895 §2 */
     private static String normal(String label) {
-        String lower = Normalizer.normalize(label, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
-        return Normalizer.normalize(lower, Normalizer.Form.NFKC);
+        String lower = Normalization.of(label, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+        return Normalization.of(lower, Normalizer.Form.NFKC);
     }
 
     private static boolean isAscii(String label) {

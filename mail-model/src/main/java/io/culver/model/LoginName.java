@@ -58,7 +58,7 @@ public record LoginName(String value) {
     }
 
     private static String normal(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFKC);
+        return Normalization.of(text, Normalizer.Form.NFKC);
     }
 
     private static boolean isForbidden(int c) {

@@ -28,6 +28,9 @@ public record MailboxName(String value) implements Comparable<MailboxName> {
 
     public static final MailboxName INBOX = new MailboxName(INBOX_TEXT);
 
+    /** No name sorts before this one. */
+    public static final MailboxName LEAST = new MailboxName(" ");
+
     /**
      * @throws IllegalArgumentException if a level is empty, {@code .} or {@code ..}, is too long or
      *     has a control character, or if the name is too long or has too many levels
@@ -41,7 +44,7 @@ public record MailboxName(String value) implements Comparable<MailboxName> {
         if (text.length() > MAX_WRITTEN) {
             throw new IllegalArgumentException("mailbox name is too long");
         }
-        String normal = Normalizer.normalize(text, Normalizer.Form.NFC);
+        String normal = Normalization.of(text, Normalizer.Form.NFC);
         return beginsWithInbox(normal) && !normal.startsWith(INBOX_TEXT)
                 ? INBOX_TEXT + normal.substring(INBOX_TEXT.length())
                 : normal;
@@ -121,6 +124,17 @@ public record MailboxName(String value) implements Comparable<MailboxName> {
     public Optional<MailboxName> parent() {
         int last = value.lastIndexOf(SEPARATOR);
         return last < 0 ? Optional.empty() : Optional.of(new MailboxName(value.substring(0, last)));
+    }
+
+    /**
+     * The name below this one that sorts first; empty if this is too long or too deep to have any.
+     */
+    public Optional<MailboxName> leastChild() {
+        try {
+            return Optional.of(new MailboxName(value + SEPARATOR + LEAST.value));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
     }
 
     /** Whether this lies below {@code other} in the hierarchy, at any depth. */

@@ -1,5 +1,6 @@
 package io.culver.search.language;
 
+import io.culver.model.Normalization;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -48,11 +49,11 @@ public final class Accents {
             return word;
         }
         StringBuilder bare = new StringBuilder(word.length());
-        Normalizer.normalize(word, Normalizer.Form.NFD)
+        Normalization.of(word, Normalizer.Form.NFD)
                 .codePoints()
                 .filter(c -> !isAccent(c))
                 .forEach(bare::appendCodePoint);
-        return Normalizer.normalize(bare, Normalizer.Form.NFC);
+        return Normalization.of(bare, Normalizer.Form.NFC);
     }
 
     private static boolean isAccent(int c) {

@@ -3,6 +3,7 @@ package io.culver.transfer.mail;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.Normalization;
 import io.culver.model.SpecialUse;
 import io.culver.transfer.grpc.AccountMail;
 import io.culver.transfer.mailfile.FoundFolder;
@@ -60,7 +61,7 @@ final class ImportedFolders {
         String wanted = root.isInbox() ? folder : root.value() + MailboxName.SEPARATOR + folder;
         MailboxName name = ValidMailboxNames.nearest(wanted);
         boolean isSame =
-                name.value().equalsIgnoreCase(Normalizer.normalize(wanted, Normalizer.Form.NFC));
+                name.value().equalsIgnoreCase(Normalization.of(wanted, Normalizer.Form.NFC));
         if (!isSame) {
             renamed.put(folder, name);
         }

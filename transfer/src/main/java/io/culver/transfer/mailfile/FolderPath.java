@@ -1,6 +1,7 @@
 package io.culver.transfer.mailfile;
 
 import io.culver.model.ModifiedUtf7;
+import io.culver.model.Normalization;
 import io.culver.transfer.mailfile.tree.CompressedFile;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
@@ -106,9 +107,7 @@ final class FolderPath {
     /** Returns an empty name for INBOX at the top level. Composes letters, which Macs do not. */
     private static String join(Stream<String> levels) {
         String name = String.join("/", levels.filter(level -> !level.isEmpty()).toList());
-        return name.equalsIgnoreCase("INBOX")
-                ? ""
-                : Normalizer.normalize(name, Normalizer.Form.NFC);
+        return name.equalsIgnoreCase("INBOX") ? "" : Normalization.of(name, Normalizer.Form.NFC);
     }
 
     /**

@@ -9,6 +9,7 @@ import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
+import io.culver.model.Normalization;
 import io.culver.node.frame.api.Table;
 import java.text.Normalizer;
 import java.util.Comparator;
@@ -142,7 +143,7 @@ public record People(Registry registry, HostedDomains domains) implements Direct
     /** In lower case, and without accents. */
     private static List<String> words(Optional<String> name) {
         return Stream.of(
-                        Normalizer.normalize(name.orElse(""), Normalizer.Form.NFKD)
+                        Normalization.of(name.orElse(""), Normalizer.Form.NFKD)
                                 .toLowerCase(Locale.ROOT)
                                 .replaceAll("\\p{M}", "")
                                 .split("[^\\p{L}\\p{N}]+", -1))
