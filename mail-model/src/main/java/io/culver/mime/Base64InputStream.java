@@ -3,6 +3,7 @@ package io.culver.mime;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * Decodes base64. Ignores characters outside the alphabet. Padding ends a group, and decoding
@@ -17,7 +18,19 @@ final class Base64InputStream extends DecodingInputStream {
     private int bitCount;
 
     Base64InputStream(InputStream encoded) {
+        this(encoded, 0);
+    }
+
+    /** Continues at a {@link #position}. */
+    Base64InputStream(InputStream encoded, int state) {
         super(encoded);
+        bits = state & 0xFF;
+        bitCount = state >> 8;
+    }
+
+    @Override
+    Optional<Position> position() {
+        return Optional.of(new Position(taken(), bitCount << 8 | (bits & 0xFF)));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.culver.mime;
 
 import io.culver.mime.FoldedCharacters.Folded;
+import io.culver.model.share.Effort;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -30,6 +31,9 @@ public final class CaseFolding {
     /** The soft hyphen: no character before it is invisible or combines. */
     private static final int FIRST_EXTENDING = 0xAD;
 
+    /** Characters or pieces that take well under a millisecond. */
+    private static final int BETWEEN_PAUSES = 256;
+
     private final String text;
     private final FoldedLine line;
     private final StringBuilder piece = new StringBuilder();
@@ -41,6 +45,7 @@ public final class CaseFolding {
 
     /** Folds a text that is searched, or searched for. */
     public static String fold(String text) {
+        Effort.giveWay();
         return foldAscii(text).orElseGet(() -> new CaseFolding(text).foldAll());
     }
 
@@ -74,7 +79,10 @@ public final class CaseFolding {
 
     private String foldAll() {
         int at = 0;
-        while (at < text.length()) {
+        for (int count = 1; at < text.length(); count++) {
+            if (count % BETWEEN_PAUSES == 0) {
+                Effort.giveWay();
+            }
             int c = text.codePointAt(at);
             int next = at + Character.charCount(c);
             Folded folded = FoldedCharacters.of(c);

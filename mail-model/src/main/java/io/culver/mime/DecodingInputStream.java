@@ -1,7 +1,9 @@
 package io.culver.mime;
 
+import io.culver.model.share.Effort;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Optional;
 
 /** A stream that decodes another one. Reads in blocks, so that reading single octets is fast. */
 abstract class DecodingInputStream extends InputStream {
@@ -13,6 +15,9 @@ abstract class DecodingInputStream extends InputStream {
     private int at;
     private int end;
 
+    /** The encoded octets before the block. */
+    private long before;
+
     DecodingInputStream(InputStream encoded) {
         this.encoded = encoded;
     }
@@ -20,9 +25,31 @@ abstract class DecodingInputStream extends InputStream {
     /** The next decoded octet, or -1. */
     abstract int nextDecoded() throws IOException;
 
+    /** The number of encoded octets that were taken. */
+    final long taken() {
+        return before + at;
+    }
+
+    /**
+     * Where a new stream could continue in place of this one. Empty if that is not possible here.
+     */
+    Optional<Position> position() {
+        return Optional.empty();
+    }
+
+    /**
+     * A place between two decoded octets.
+     *
+     * @param encoded the offset of the next encoded octet
+     * @param state what the decoder remembers there; 0 at the beginning
+     */
+    record Position(long encoded, int state) {}
+
     /** The next encoded octet, or -1. */
     final int nextEncoded() throws IOException {
         if (at == end) {
+            Effort.giveWay();
+            before += end;
             end = Math.max(0, encoded.read(block, 0, block.length));
             at = 0;
             if (end == 0) {

@@ -1,5 +1,6 @@
 package io.culver.mime;
 
+import io.culver.model.share.Effort;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -369,6 +370,7 @@ public final class HtmlText {
             return c;
         }
         if (at == end) {
+            Effort.giveWay();
             end = Math.max(0, in.read(block, 0, block.length));
             at = 0;
             if (end == 0) {

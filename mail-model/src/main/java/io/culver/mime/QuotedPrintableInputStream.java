@@ -2,6 +2,7 @@ package io.culver.mime;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Optional;
 
 /**
  * Decodes quoted-printable. Removes white space at the end of lines, joins lines at soft line
@@ -33,6 +34,14 @@ final class QuotedPrintableInputStream extends DecodingInputStream {
             decoded = spaceAt < spaceEnd ? space[spaceAt++] & 0xFF : step();
         }
         return decoded;
+    }
+
+    @Override
+    Optional<Position> position() {
+        if (spaceAt < spaceEnd) {
+            return Optional.empty();
+        }
+        return Optional.of(new Position(pushedBack >= 0 ? taken() - 1 : taken(), 0));
     }
 
     private int step() throws IOException {
