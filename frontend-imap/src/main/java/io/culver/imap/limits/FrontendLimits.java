@@ -138,7 +138,53 @@ public final class FrontendLimits {
     public static final Duration COMPRESSION_IDLE = Duration.ofSeconds(5);
 
     /** Unsent responses; a command that writes more is blocked. */
-    public static final int OUTPUT_WINDOW = 256 * 1024;
+    public static final int OUTPUT_WINDOW = 16 * 1024;
+
+    /** The same while the client is not slow, and {@code TransferMemory} has room. */
+    public static final int WIDE_OUTPUT_WINDOW = 256 * 1024;
+
+    /**
+     * What one call reads for a slow client, or if {@code TransferMemory} has no room for more: a
+     * chunk of the store.
+     */
+    public static final int READ_PIECE = 128 * 1024;
+
+    /** Messages that one call describes for a slow client. */
+    public static final int DESCRIBED_FOR_SLOW = 32;
+
+    /** What a command holds while it waits for a slow client: a piece, and the unsent responses. */
+    public static final int SLOW_DOWNLOAD = READ_PIECE + 2 * OUTPUT_WINDOW;
+
+    /** What an upload holds at most: its window, and a piece on its way. */
+    public static final int UPLOAD = STREAM_WINDOW + STREAM_PIECE;
+
+    /**
+     * A client is slow if Culver waits for it for this long during {@link #PACE_OCTETS}, and
+     * otherwise fast.
+     */
+    public static final Duration PACE_WAIT = Duration.ofSeconds(1);
+
+    /** More than the buffers of both kernels take at first. */
+    public static final int PACE_OCTETS = 1024 * 1024;
+
+    /**
+     * The octets that one FETCH may read of a message without sending them, beside 16 times its
+     * size.
+     */
+    public static final int UNSENT_READS = 16 * 1024 * 1024;
+
+    /**
+     * The places in decoded parts that are remembered, 1 % of the heap: each MiB covers 80 MiB of
+     * mail.
+     */
+    public static final DataSize DECODED_PARTS =
+            new DataSize(HeapShare.OF_THIS_PROCESS.entries(1, 1));
+
+    /**
+     * How long one command may compare names with patterns. Usual ones take milliseconds for the
+     * most mailboxes.
+     */
+    public static final Duration MATCHING = Duration.ofSeconds(5);
 
     /** The octets of one message that FETCH buffers; larger ranges are streamed in pieces. */
     public static final int BUFFERED_MESSAGE = 256 * 1024;

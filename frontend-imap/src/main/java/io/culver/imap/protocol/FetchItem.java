@@ -2,6 +2,8 @@ package io.culver.imap.protocol;
 
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.imap.wire.ResponseWriter;
+import io.culver.mime.DecodedPart;
+import io.culver.mime.TransferEncoding;
 import io.culver.model.BodyPart;
 import io.culver.model.DataSize;
 import io.culver.model.Envelope;
@@ -150,5 +152,19 @@ public interface FetchItem extends Named {
 
         /** Reads a range of the message's octets, in pieces. */
         void read(Span span, Consumer<byte[]> piece);
+
+        /**
+         * A body without its transfer encoding, with what earlier items and commands have learnt of
+         * it.
+         */
+        default DecodedPart decoded(TransferEncoding encoding, Span body) {
+            return new DecodedPart(encoding, body);
+        }
+
+        /**
+         * Counts octets that an item has read but does not send. Fails with {@code LIMIT} if that
+         * is out of proportion.
+         */
+        default void countUnsent(long octets) {}
     }
 }

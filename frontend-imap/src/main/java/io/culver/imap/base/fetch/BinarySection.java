@@ -7,20 +7,12 @@ import io.culver.mime.TransferEncoding;
 import io.culver.model.BodyPart;
 import io.culver.model.MetaPart;
 import io.culver.model.Span;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The decoded octets of a part, or their number. To write the octets, the part is decoded twice: a
- * literal begins with its size, and a part may be larger than memory. RFC 9051 §6.4.5
- */
+/** The decoded octets of a part, or their number. RFC 9051 §6.4.5 */
 record BinarySection(Section section, Optional<Partial> partial, boolean isSize, boolean setsSeen)
         implements FetchItem.Attribute {
-
-    private static final int PIECE = 16 * 1024;
 
     @Override
     public Set<MetaPart> needs() {
@@ -40,7 +32,7 @@ record BinarySection(Section section, Optional<Partial> partial, boolean isSize,
 
     @Override
     public Optional<Span> reads(Message message) {
-        return appliesTo(message) ? span(message) : Optional.empty();
+        return appliesTo(message) && requested().offset() == 0 ? span(message) : Optional.empty();
     }
 
     @Override
@@ -54,57 +46,17 @@ record BinarySection(Section section, Optional<Partial> partial, boolean isSize,
             out.atom(isSize ? "0" : "NIL");
             return;
         }
-        Counted counted = count(message, span.get());
+        var range =
+                new DecodedRange(message, encoding(message).orElseThrow(), span.get(), requested());
         if (isSize) {
-            out.number(counted.octets);
+            out.number(range.sizeOfPart());
         } else {
-            content(message, span.get(), counted, out);
+            range.write(out);
         }
     }
 
-    /** Writes {@code literal8} only if the requested octets contain NUL. RFC 3516 §4.3 */
-    private void content(Message message, Span span, Counted counted, ResponseWriter out) {
-        Span requested = Partial.within(partial, new Span(0, counted.octets));
-        if (requested.length() == 0) {
-            out.atom("\"\"");
-            return;
-        }
-        if (counted.hasNul) {
-            out.literal8(requested.length());
-        } else {
-            out.literal(requested.length());
-        }
-        try (InputStream in = decoded(message, span)) {
-            in.skipNBytes(requested.offset());
-            long left = requested.length();
-            while (left > 0) {
-                byte[] piece = in.readNBytes((int) Math.min(PIECE, left));
-                out.octets(piece);
-                left -= piece.length;
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private Counted count(Message message, Span span) {
-        Counted counted = new Counted(partial);
-        try (InputStream in = decoded(message, span)) {
-            byte[] piece = new byte[PIECE];
-            int length;
-            while ((length = in.read(piece)) >= 0) {
-                counted.add(piece, length);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return counted;
-    }
-
-    private InputStream decoded(Message message, Span span) {
-        return encoding(message)
-                .orElseThrow(() -> new IllegalStateException("unknown transfer encoding"))
-                .decode(new SpanInputStream(message, span));
+    private Span requested() {
+        return Partial.within(partial, new Span(0, Long.MAX_VALUE));
     }
 
     /** A multipart has no content of its own. */
@@ -127,25 +79,5 @@ record BinarySection(Section section, Optional<Partial> partial, boolean isSize,
         return section.part(root)
                 .map(part -> TransferEncoding.of(part.fields().encoding()))
                 .orElse(Optional.of(TransferEncoding.IDENTITY));
-    }
-
-    /** The result of the first pass. */
-    private static final class Counted {
-        private final Span requested;
-        private long octets;
-        private boolean hasNul;
-
-        Counted(Optional<Partial> partial) {
-            requested = Partial.within(partial, new Span(0, Long.MAX_VALUE));
-        }
-
-        void add(byte[] piece, int length) {
-            long first = Math.clamp(requested.offset() - octets, 0, length);
-            long end = Math.clamp(requested.end() - octets, 0, length);
-            for (int i = (int) first; i < end; i++) {
-                hasNul |= piece[i] == 0;
-            }
-            octets += length;
-        }
     }
 }

@@ -10,6 +10,7 @@ import io.culver.model.MessageRow;
 import io.culver.model.MetaPart;
 import io.culver.model.Octets;
 import io.culver.model.Span;
+import io.culver.model.share.Effort;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -95,6 +96,9 @@ record BodySection(
         Optional<Octets> header =
                 section.isInMessageHeader() ? message.storedHeader() : Optional.empty();
         if (header.isPresent()) {
+            if (section.kind().hasNames()) {
+                message.countUnsent(header.get().size());
+            }
             header(header.get(), out);
             return;
         }
@@ -102,6 +106,7 @@ record BodySection(
         if (found.isEmpty()) {
             out.nil();
         } else if (section.kind().hasNames()) {
+            message.countUnsent(found.get().length());
             string(fields(filter -> message.read(found.get(), piece -> write(filter, piece))), out);
         } else {
             octets(message, Partial.within(partial, found.get()), out);
@@ -169,6 +174,7 @@ record BodySection(
     }
 
     static void write(OutputStream out, byte[] piece) {
+        Effort.giveWay();
         try {
             out.write(piece);
         } catch (IOException e) {

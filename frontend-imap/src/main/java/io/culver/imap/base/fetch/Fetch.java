@@ -29,6 +29,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.Right;
 import io.culver.model.StoreResult;
 import io.culver.model.UidSet;
+import io.culver.model.share.Effort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -161,9 +162,10 @@ public final class Fetch implements Command.Selected<Fetch.Request>, Unsolicited
             session.enableModSeqs(out);
         }
         request.modifiers().forEach(each -> each.begin(arguments, selected, out));
+        UidSet chosen = uids;
         return view.count(uids) == 0
                 ? Reply.ok("FETCH completed")
-                : fetch(arguments, uids, selected, out);
+                : Effort.read(Effort.UNLIMITED, () -> fetch(arguments, chosen, selected, out));
     }
 
     private Reply fetch(

@@ -4,9 +4,12 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.protocol.FetchItem;
+import io.culver.mime.DecodedPart;
+import io.culver.mime.TransferEncoding;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
+import io.culver.model.Span;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,13 @@ final class FetchCache {
     private static final int OVERHEAD = 200;
 
     private final Cache<Key, byte[]> texts;
+
+    private final Cache<PartKey, DecodedPart> parts =
+            Caffeine.newBuilder()
+                    .maximumWeight(FrontendLimits.DECODED_PARTS.octets())
+                    .weigher((PartKey _, DecodedPart part) -> part.weight())
+                    .executor(Runnable::run)
+                    .build();
 
     FetchCache(DataSize size) {
         texts =
@@ -34,6 +44,18 @@ final class FetchCache {
      * @param isUtf8 whether the text may contain UTF-8
      */
     record Key(AccountId account, EmailId email, String name, boolean isUtf8) {}
+
+    private record PartKey(
+            AccountId account, EmailId email, TransferEncoding encoding, Span body) {}
+
+    /** Only large parts are kept: the others take no time to decode again. */
+    DecodedPart part(AccountId account, EmailId email, TransferEncoding encoding, Span body) {
+        return encoding == TransferEncoding.IDENTITY || body.length() < FrontendLimits.OUTPUT_WINDOW
+                ? new DecodedPart(encoding, body)
+                : parts.get(
+                        new PartKey(account, email, encoding, body),
+                        _ -> new DecodedPart(encoding, body));
+    }
 
     /** Counts the name for each entry, though entries of one command share it. */
     private static int weight(Key key, byte[] text) {

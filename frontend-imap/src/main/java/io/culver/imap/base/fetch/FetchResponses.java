@@ -20,6 +20,7 @@ import io.culver.model.PartialMeta;
 import io.culver.model.Rights;
 import io.culver.model.Span;
 import io.culver.model.UidSet;
+import io.culver.model.share.Effort;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Iterator;
@@ -75,7 +76,7 @@ final class FetchResponses {
         this.needsOnlyRows = attributes.stream().allMatch(FetchItem.RowAttribute.class::isInstance);
         attributes.forEach(attribute -> needs.addAll(attribute.needs()));
         this.mailbox = selected.mailbox();
-        this.reads = new ReadBatch(mailbox);
+        this.reads = new ReadBatch(mailbox, cache);
         this.view = selected.view();
         this.out = out;
         this.cached =
@@ -210,14 +211,13 @@ final class FetchResponses {
 
     /** The octets that the attributes read, without duplicates. */
     private List<Span> spans(FetchedMessage message) {
-        List<Span> spans = new ArrayList<>(contentAttributes.size());
-        for (FetchItem.Attribute attribute : contentAttributes) {
-            Optional<Span> span = attribute.reads(message);
-            if (span.isPresent() && !spans.contains(span.get())) {
-                spans.add(span.get());
-            }
+        if (contentAttributes.size() == 1) {
+            return contentAttributes.getFirst().reads(message).map(List::of).orElse(List.of());
         }
-        return spans;
+        return contentAttributes.stream()
+                .flatMap(it -> it.reads(message).stream())
+                .distinct()
+                .toList();
     }
 
     private boolean hasAllAttributes(FetchedMessage message) {
@@ -286,6 +286,7 @@ final class FetchResponses {
                 response.space();
             }
             isFirst = false;
+            Effort.giveWay();
             cached.write(i, message, response);
         }
         if (newlySeen.contains(message.row().uid())) {

@@ -2,6 +2,8 @@ package io.culver.imap.base.fetch;
 
 import io.culver.imap.protocol.FetchItem;
 import io.culver.imap.protocol.MailboxView;
+import io.culver.mime.DecodedPart;
+import io.culver.mime.TransferEncoding;
 import io.culver.model.BodyPart;
 import io.culver.model.Envelope;
 import io.culver.model.MessageRow;
@@ -62,6 +64,16 @@ record FetchedMessage(
 
     @Override
     public void read(Span span, Consumer<byte[]> piece) {
-        octets.read(row.email(), span, piece);
+        octets.read(row, span, piece);
+    }
+
+    @Override
+    public DecodedPart decoded(TransferEncoding encoding, Span body) {
+        return octets.decoded(row.email(), encoding, body);
+    }
+
+    @Override
+    public void countUnsent(long count) {
+        octets.countUnsent(row, count);
     }
 }

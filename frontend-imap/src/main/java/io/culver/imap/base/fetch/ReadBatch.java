@@ -1,11 +1,18 @@
 package io.culver.imap.base.fetch;
 
 import io.culver.imap.limits.FrontendLimits;
+import io.culver.imap.protocol.FetchItem;
 import io.culver.imap.store.OpenMailbox;
+import io.culver.mime.DecodedPart;
+import io.culver.mime.TransferEncoding;
 import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.MessageRow;
 import io.culver.model.Span;
+import io.culver.model.email.NearbyReads;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects messages whose octets must be read, and reads them in one call. For small messages, a
@@ -23,6 +31,7 @@ import java.util.stream.Stream;
 final class ReadBatch {
 
     private final OpenMailbox mailbox;
+    private final FetchCache cache;
     private final Deque<PendingRead> pending = new ArrayDeque<>();
 
     /** The number of ranges that the pending messages read. */
@@ -37,8 +46,24 @@ final class ReadBatch {
     /** Whole messages that came with their rows. */
     private final Map<EmailId, byte[]> kept = new HashMap<>();
 
-    ReadBatch(OpenMailbox mailbox) {
+    /** Null until an item has read outside the batch. */
+    private @Nullable Single single;
+
+    ReadBatch(OpenMailbox mailbox, FetchCache cache) {
         this.mailbox = mailbox;
+        this.cache = cache;
+    }
+
+    /** What the items of one message have read outside the batch. */
+    private static final class Single {
+        final MessageRow row;
+        final NearbyReads reads;
+        long unsent;
+
+        Single(MessageRow row, NearbyReads reads) {
+            this.row = row;
+            this.reads = reads;
+        }
     }
 
     /**
@@ -119,18 +144,52 @@ final class ReadBatch {
     }
 
     /** Passes on octets in pieces: those that are here, or else by a separate call. */
-    void read(EmailId email, Span span, Consumer<byte[]> consumer) {
-        byte[] message = kept.get(email);
+    void read(MessageRow row, Span span, Consumer<byte[]> consumer) {
+        byte[] message = kept.get(row.email());
         if (message != null) {
             consumer.accept(part(message, span));
             return;
         }
-        var range = new ContentRange(email, span);
+        var range = new ContentRange(row.email(), span);
         List<byte[]> pieces = current.get(range);
-        if (pieces == null) {
-            mailbox.read(List.of(range), (_, piece, _) -> consumer.accept(piece));
-        } else {
+        if (pieces != null) {
             pieces.forEach(consumer);
+        } else if (NearbyReads.isShort(span)) {
+            consumer.accept(single(row).reads.read(span));
+        } else {
+            mailbox.read(List.of(range), (_, piece, _) -> consumer.accept(piece));
+        }
+    }
+
+    private Single single(MessageRow row) {
+        if (single == null || !single.row.uid().equals(row.uid())) {
+            single =
+                    new Single(
+                            row,
+                            new NearbyReads(
+                                    row.size().octets(),
+                                    it -> whole(new ContentRange(row.email(), it))));
+        }
+        return single;
+    }
+
+    private byte[] whole(ContentRange range) {
+        var octets = new ByteArrayOutputStream();
+        mailbox.read(List.of(range), (_, piece, _) -> octets.writeBytes(piece));
+        return octets.toByteArray();
+    }
+
+    DecodedPart decoded(EmailId email, TransferEncoding encoding, Span body) {
+        return cache.part(mailbox.account().id(), email, encoding, body);
+    }
+
+    /** See {@link FetchItem.Message#countUnsent}. */
+    void countUnsent(MessageRow row, long octets) {
+        Single message = single(row);
+        message.unsent += octets;
+        if (message.unsent > FrontendLimits.UNSENT_READS + 16 * row.size().octets()) {
+            throw new MailException(
+                    MailError.LIMIT, "The items read the same octets too often: request fewer");
         }
     }
 

@@ -1,10 +1,13 @@
 package io.culver.imap.base.fetch;
 
+import io.culver.imap.limits.ClientPace;
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.protocol.FetchItem.Message;
 import io.culver.model.Span;
 import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.LongConsumer;
 
 /**
  * A range of a message's octets as a stream. The octets are requested in blocks, as the stream is
@@ -16,12 +19,21 @@ final class SpanInputStream extends InputStream {
     private static final long WINDOW = 256 * 1024;
 
     private final Message message;
+    private final LongConsumer onRead;
     private final Deque<byte[]> pieces = new ArrayDeque<>();
     private final byte[] single = new byte[1];
     private Span rest;
     private int at;
 
-    SpanInputStream(Message message, Span span) {
+    private long window;
+
+    /**
+     * @param expected about how many octets will be read
+     * @param onRead gets the number of those that were
+     */
+    SpanInputStream(Message message, Span span, long expected, LongConsumer onRead) {
+        this.onRead = onRead;
+        window = Math.min(expected, WINDOW);
         this.message = message;
         this.rest = span;
     }
@@ -46,6 +58,7 @@ final class SpanInputStream extends InputStream {
         int count = Math.min(length, piece.length - at);
         System.arraycopy(piece, at, target, offset, count);
         at += count;
+        onRead.accept(count);
         if (at == piece.length) {
             pieces.remove();
             at = 0;
@@ -54,7 +67,11 @@ final class SpanInputStream extends InputStream {
     }
 
     private void readWindow() {
-        long length = Math.min(WINDOW, rest.length());
+        long length = Math.min(window, rest.length());
+        window =
+                Math.min(
+                        2 * window,
+                        ClientPace.current().isSlow() ? FrontendLimits.READ_PIECE : WINDOW);
         message.read(
                 new Span(rest.offset(), length),
                 piece -> {
