@@ -41,5 +41,7 @@
   <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <!-- It logs an error if a Cassandra session has closed before the driver begins to listen for failures of the closing. -->
   <logger name="io.netty.util.concurrent.DefaultPromise.rejectedExecution" level="OFF"/>
+  <!-- It warns whenever a caller cancels a stream that has unsent responses, as front ends do for slow clients. -->
+  <logger name="io.grpc.netty.NettyServerHandler" level="ERROR"/>
   <logger name="io.culver" level="${CULVER_LOG_LEVEL:-INFO}"/>
 </configuration>

@@ -1,6 +1,8 @@
 package io.culver.imap.grpc;
 
 import com.google.protobuf.ByteString;
+import io.culver.imap.limits.ClientPace;
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.store.OpenMailbox;
 import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
@@ -14,6 +16,8 @@ import io.culver.model.PartialMeta;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.model.Uidls;
+import io.culver.model.share.Effort;
+import io.culver.model.share.TransferMemory;
 import io.culver.proto.ColumnCodec;
 import io.culver.proto.MetaCodec;
 import io.culver.proto.MetaPartCodec;
@@ -24,19 +28,24 @@ import io.culver.proto.UidlsCodec;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.Calls;
 import io.culver.proto.mailbox.v1.DescribeRequest;
+import io.culver.proto.mailbox.v1.DescribeResponse;
 import io.culver.proto.mailbox.v1.FetchRequest;
 import io.culver.proto.mailbox.v1.FetchResponse;
 import io.culver.proto.mailbox.v1.MaildropsGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc.MessagesBlockingV2Stub;
+import io.culver.proto.mailbox.v1.ReadRequest;
 import io.culver.proto.mailbox.v1.UidlsRequest;
 import io.grpc.Channel;
+import io.grpc.stub.BlockingClientCall;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Reads the messages of one mailbox: their rows, descriptions, contents and UIDLs. If a stream is
@@ -92,7 +101,7 @@ final class GrpcMessageReads {
                 .setAtLeast(atLeast.value())
                 .setColumns(true);
         List<UidSet> received = new ArrayList<>(List.of(UidSet.EMPTY));
-        calls.stream(
+        streamWhole(
                 () -> {
                     UidSet rest = uids.minus(received.getLast());
                     return streams().fetch(request.setUids(UidSetCodec.encode(rest)).build());
@@ -122,11 +131,24 @@ final class GrpcMessageReads {
 
     void describe(
             List<EmailId> emails, Set<MetaPart> parts, BiConsumer<EmailId, PartialMeta> each) {
+        for (int first = 0; first < emails.size(); ) {
+            int most =
+                    ClientPace.current().isSlow()
+                            ? FrontendLimits.DESCRIBED_FOR_SLOW
+                            : emails.size();
+            List<EmailId> next = emails.subList(first, Math.min(emails.size(), first + most));
+            describeAll(next, parts, each);
+            first += next.size();
+        }
+    }
+
+    private void describeAll(
+            List<EmailId> emails, Set<MetaPart> parts, BiConsumer<EmailId, PartialMeta> each) {
         var request =
                 DescribeRequest.newBuilder().setAccountId(accountId).setMailboxId(mailbox.value());
         MetaPartCodec.encode(parts, request);
         Set<EmailId> received = new HashSet<>();
-        calls.stream(
+        streamWhole(
                 () -> {
                     request.clearEmailIds();
                     emails.stream()
@@ -134,21 +156,67 @@ final class GrpcMessageReads {
                             .forEach(it -> request.addEmailIds(view.toStored(it).value()));
                     return streams().describe(request.build());
                 },
-                response ->
-                        response.getDescriptionsList()
-                                .forEach(it -> {
-                                    EmailId email =
-                                            view.toShown(NumberCodec.emailId(it.getEmailId()));
-                                    each.accept(email, MetaCodec.decodeParts(it.getMeta()));
-                                    received.add(email);
-                                }));
+                response -> {
+                    for (DescribeResponse.Description it : response.getDescriptionsList()) {
+                        Effort.giveWay();
+                        EmailId email = view.toShown(NumberCodec.emailId(it.getEmailId()));
+                        each.accept(email, MetaCodec.decodeParts(it.getMeta()));
+                        received.add(email);
+                    }
+                });
     }
 
+    /** Without a lease for gRPC's window, each call reads one piece. */
     void read(List<ContentRange> ranges, OpenMailbox.Pieces pieces) {
         var unread = new UnreadRanges(accountId, mailbox, view.toStored(ranges));
-        calls.stream(
-                () -> streams().read(unread.request()),
-                response -> unread.accept(response, pieces));
+        while (!unread.isDone()) {
+            long buffered = unread.octets(CallLimits.STREAM_WINDOW);
+            Optional<TransferMemory.Lease> lease =
+                    buffered > FrontendLimits.READ_PIECE
+                            ? ClientPace.current()
+                                    .largerBuffers(TransferMemory.OF_THIS_PROCESS, buffered)
+                            : Optional.empty();
+            boolean readsAll = lease.isPresent() || buffered <= FrontendLimits.READ_PIECE;
+            Supplier<ReadRequest> request = readsAll ? unread::request : unread::requestPiece;
+            Runnable release = () -> lease.ifPresent(TransferMemory.Lease::close);
+            try {
+                boolean hasEnded =
+                        stream(
+                                () -> streams().read(request.get()),
+                                response -> unread.accept(response, pieces),
+                                release);
+                if (hasEnded && readsAll) {
+                    return;
+                }
+            } finally {
+                release.run();
+            }
+        }
+    }
+
+    private <T> void streamWhole(Supplier<BlockingClientCall<?, T>> rest, Consumer<T> consumer) {
+        boolean hasEnded = false;
+        while (!hasEnded) {
+            hasEnded = stream(rest, consumer, () -> {});
+        }
+    }
+
+    /**
+     * Returns false if the call was cancelled, so that its responses do not wait for a slow client.
+     */
+    private <T> boolean stream(
+            Supplier<BlockingClientCall<?, T>> rest, Consumer<T> consumer, Runnable onCancel) {
+        ClientPace pace = ClientPace.current();
+        return calls.streamUntilCancelled(
+                rest,
+                (response, cancel) -> {
+                    Runnable free =
+                            () -> {
+                                cancel.run();
+                                onCancel.run();
+                            };
+                    pace.write(() -> consumer.accept(response), free);
+                });
     }
 
     Uidls uidls() {

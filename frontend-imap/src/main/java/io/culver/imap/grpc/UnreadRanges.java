@@ -1,6 +1,7 @@
 package io.culver.imap.grpc;
 
 import com.google.protobuf.ByteString;
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.store.OpenMailbox;
 import io.culver.model.ContentRange;
 import io.culver.model.MailboxId;
@@ -27,25 +28,69 @@ final class UnreadRanges {
     /** The first range of the last request: the indexes in the response are relative to it. */
     private int first;
 
+    /**
+     * Where the last request has cut a range: its index, or -1, and the octets of it that have then
+     * arrived.
+     */
+    private int cut = -1;
+
+    private long cutAt;
+
     UnreadRanges(ByteString account, MailboxId mailbox, List<ContentRange> ranges) {
         this.account = account;
         this.mailbox = mailbox;
         this.ranges = ranges;
     }
 
+    boolean isDone() {
+        return current == ranges.size();
+    }
+
+    /** The octets that have not arrived, but at most this many. */
+    long octets(long most) {
+        long octets = -received;
+        for (int i = current; i < ranges.size() && octets < most; i++) {
+            octets += Math.min(ranges.get(i).span().length(), most + received);
+        }
+        return Math.min(octets, most);
+    }
+
+    /** Requests all the rest. */
     ReadRequest request() {
+        return request(false);
+    }
+
+    /**
+     * Requests up to the end of a chunk of the store, or as many small ranges as would fill one.
+     */
+    ReadRequest requestPiece() {
+        return request(true);
+    }
+
+    private ReadRequest request(boolean isPiece) {
         first = current;
+        cut = -1;
         ReadRequest.Builder request =
                 ReadRequest.newBuilder().setAccountId(account).setMailboxId(mailbox.value());
-        long skipped = received;
-        for (ContentRange range : ranges.subList(first, ranges.size())) {
-            Span span = range.span();
-            Span rest = new Span(span.offset() + skipped, span.length() - skipped);
+        long room = FrontendLimits.READ_PIECE;
+        for (int i = first; i < ranges.size() && cut < 0; i++) {
+            Span span = ranges.get(i).span();
+            long skipped = i == first ? received : 0;
+            long offset = span.offset() + skipped;
+            long length = span.length() - skipped;
+            if (isPiece && length > room) {
+                if (i > first) {
+                    break;
+                }
+                length = room - offset % room;
+                cut = i;
+                cutAt = skipped + length;
+            }
+            room -= length;
             request.addStretches(
                     ReadRequest.Stretch.newBuilder()
-                            .setEmailId(range.email().value())
-                            .setSpan(StructureCodec.encode(rest)));
-            skipped = 0;
+                            .setEmailId(ranges.get(i).email().value())
+                            .setSpan(StructureCodec.encode(new Span(offset, length))));
         }
         return request.build();
     }
@@ -53,7 +98,9 @@ final class UnreadRanges {
     void accept(ReadResponse response, OpenMailbox.Pieces pieces) {
         for (ReadResponse.Piece piece : response.getPiecesList()) {
             int index = first + piece.getIndex();
-            boolean isLast = piece.getLast();
+            // A message that ends before the cut ends its range, too.
+            boolean isAtCut = index == cut && received + piece.getOctets().size() == cutAt;
+            boolean isLast = piece.getLast() && !isAtCut;
             pieces.accept(index, OctetsCodec.decode(piece.getOctets()).shared(), isLast);
             received = isLast ? 0 : received + piece.getOctets().size();
             current = isLast ? index + 1 : index;

@@ -1,70 +1,138 @@
 package io.culver.imap.netty;
 
 import io.culver.imap.limits.ClientLimit;
+import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.session.DisconnectedException;
+import io.culver.model.share.TransferMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Writes a session's responses to its channel. Once more than {@link FrontendLimits#OUTPUT_WINDOW}
- * octets are unsent, writing blocks until most of them have been sent; a client that does not read
- * for too long is disconnected.
+ * Writes a session's responses to its channel. While the {@link OutputWindow} is full, writing
+ * blocks; a client that does not read for too long is disconnected.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a write that fails closes the channel
 final class ChannelOutput {
-
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Channel channel;
     private final Duration stallTimeout;
     private final LimitHits hits;
+    private final TransferMemory memory;
+    private final OutputWindow window;
+    private final ClientPace pace;
 
-    ChannelOutput(Channel channel, Duration stallTimeout, LimitHits hits) {
+    /** From the first wait for a slow client to the end of the input. */
+    private Optional<TransferMemory.Lease> slow = Optional.empty();
+
+    ChannelOutput(Channel channel, Duration stallTimeout, LimitHits hits, TransferMemory memory) {
         this.channel = channel;
         this.stallTimeout = stallTimeout;
         this.hits = hits;
+        this.memory = memory;
+        window = new OutputWindow(channel, memory);
+        pace = new ClientPace(this::refuse);
+    }
+
+    /** Handles one input, which may write. */
+    void during(Runnable handling) {
+        try {
+            pace.run(handling);
+        } finally {
+            slow.ifPresent(TransferMemory.Lease::close);
+            slow = Optional.empty();
+        }
     }
 
     void write(byte[] octets) {
-        requireRoom();
-        channel.writeAndFlush(Unpooled.wrappedBuffer(octets), channel.voidPromise());
+        for (int at = 0; at < octets.length; ) {
+            int count = awaitRoom(octets.length - at);
+            channel.writeAndFlush(Unpooled.wrappedBuffer(octets, at, count), channel.voidPromise());
+            at += count;
+        }
     }
 
     /**
      * Writes a copy of the first octets: in a buffer of the pool, which the socket takes as it is.
      */
     void copy(byte[] buffer, int length) {
-        requireRoom();
-        ByteBuf pooled = channel.alloc().ioBuffer(length).writeBytes(buffer, 0, length);
-        channel.writeAndFlush(pooled, channel.voidPromise());
+        for (int at = 0; at < length; ) {
+            int count = awaitRoom(length - at);
+            ByteBuf pooled = channel.alloc().ioBuffer(count).writeBytes(buffer, at, count);
+            channel.writeAndFlush(pooled, channel.voidPromise());
+            at += count;
+        }
     }
 
-    private void requireRoom() {
-        awaitRoom();
+    /** Returns how many of these octets may be written now. */
+    private int awaitRoom(int wanted) {
+        if (wanted >= channel.bytesBeforeUnwritable()) {
+            window.widen(pace);
+        }
+        if (!channel.isWritable()) {
+            awaitClient();
+        }
         if (!channel.isActive()) {
             throw new DisconnectedException("client has disconnected");
         }
+        // The event loop answers only what fits, and must never wait for itself.
+        int count = channel.eventLoop().inEventLoop() ? wanted : Math.min(wanted, window.slice());
+        pace.sent(count);
+        slow.ifPresent(it -> it.count(count));
+        return count;
     }
 
-    private void awaitRoom() {
-        if (channel.isWritable()) {
-            return;
+    private void awaitClient() {
+        long left = stallTimeout.toNanos();
+        if (!pace.isSlow()) {
+            left -= await(Math.min(left, pace.patienceNanos()));
         }
+        if (pace.isSlow() && isBlocked()) {
+            pace.freeBuffers();
+            requireLease();
+        }
+        left -= await(left);
+        if (left <= 0 && isBlocked()) {
+            hits.count(ClientLimit.STALL);
+            channel.close();
+            throw new DisconnectedException("client has stopped reading");
+        }
+    }
+
+    private void requireLease() {
+        slow = slow.or(() -> memory.forSlow(FrontendLimits.SLOW_DOWNLOAD, this::refuse));
+        if (slow.isEmpty()) {
+            refuse();
+            throw new DisconnectedException("too many clients read slowly");
+        }
+    }
+
+    /** No response can be sent: the client is within one, and does not read. */
+    private void refuse() {
+        hits.count(ClientLimit.TRANSFER_MEMORY);
+        channel.close();
+    }
+
+    private boolean isBlocked() {
+        return !channel.isWritable() && channel.isActive();
+    }
+
+    /**
+     * Waits while the channel is blocked, at most for this long. Returns the time that it has
+     * waited.
+     */
+    private long await(long nanos) {
+        long left = nanos;
         lock.lock();
         try {
-            long left = stallTimeout.toNanos();
-            while (!channel.isWritable() && channel.isActive()) {
-                if (left <= 0) {
-                    hits.count(ClientLimit.STALL);
-                    channel.close();
-                    throw new DisconnectedException("client has stopped reading");
-                }
+            while (isBlocked() && left > 0) {
                 left = changed.awaitNanos(left);
             }
         } catch (InterruptedException stopped) {
@@ -73,9 +141,17 @@ final class ChannelOutput {
         } finally {
             lock.unlock();
         }
+        pace.waited(nanos - left);
+        return nanos - left;
     }
 
-    /** Must be called when the channel has become writable, or was closed. */
+    /** Must be called when the channel was closed. */
+    void closed() {
+        window.narrow();
+        wake();
+    }
+
+    /** Must be called when the channel has become writable. */
     void wake() {
         lock.lock();
         try {

@@ -10,6 +10,8 @@ import io.culver.imap.session.ClientChannel;
 import io.culver.imap.session.Input;
 import io.culver.imap.session.InputHandler;
 import io.culver.model.Octets;
+import io.culver.model.share.Effort;
+import io.culver.model.share.TransferMemory;
 import io.culver.proto.log.LogFacts;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -94,7 +96,8 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
                         server.uploads(),
                         timeouts.stall(),
                         hits);
-        this.output = new ChannelOutput(channel, timeouts.stall(), hits);
+        this.output =
+                new ChannelOutput(channel, timeouts.stall(), hits, TransferMemory.OF_THIS_PROCESS);
         this.layers = new TransportLayers(channel, server, decoder);
         this.disconnects = new DisconnectProbe(channel, layers);
         this.timers =
@@ -144,7 +147,7 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
 
     private void handle(Input input) {
         try {
-            handler.on(input);
+            Effort.of(() -> !channel.isActive()).run(() -> output.during(() -> handler.on(input)));
         } catch (RuntimeException | Error bug) {
             log.atError().setCause(bug).log("Session failed; its client is disconnected");
             channel.close();
@@ -214,7 +217,7 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         timers.stop();
-        output.wake();
+        output.closed();
         server.unauthenticated().remove(this);
         disconnects.closed();
         queue.interrupt(new Input.Disconnected());

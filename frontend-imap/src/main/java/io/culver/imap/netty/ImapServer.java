@@ -21,7 +21,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -54,10 +53,6 @@ import org.slf4j.LoggerFactory;
 public final class ImapServer implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(ImapServer.class);
-
-    private static final WriteBufferWaterMark OUTPUT =
-            new WriteBufferWaterMark(
-                    FrontendLimits.OUTPUT_WINDOW / 4, FrontendLimits.OUTPUT_WINDOW);
 
     private static final byte[] TOO_MANY =
             "* BYE [LIMIT] Too many connections; wait a minute\r\n".getBytes(US_ASCII);
@@ -135,7 +130,7 @@ public final class ImapServer implements AutoCloseable {
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childOption(ChannelOption.SO_KEEPALIVE, true)
                         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, OUTPUT)
+                        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, OutputWindow.NARROW)
                         .childHandler(
                                 new ChannelInitializer<>() {
                                     @Override

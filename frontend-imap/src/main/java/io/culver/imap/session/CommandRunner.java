@@ -20,12 +20,15 @@ import io.culver.imap.wire.LiteralStream;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes each command of a session from its first line to its tagged response. A command may wait in
  * between: for another line of the client, or for the end of a delay.
  */
 final class CommandRunner {
+    private static final Logger log = LoggerFactory.getLogger(CommandRunner.class);
 
     private final Session session;
     private final ClientChannel channel;
@@ -154,6 +157,10 @@ final class CommandRunner {
 
     private void finish(RunningCommand command, Reply reply, Responder out) {
         if (out.isInsideResponse()) {
+            log.atInfo()
+                    .addKeyValue(SessionLogKeys.COMMAND, command.signature().name())
+                    .addKeyValue(SessionLogKeys.REFUSAL, reply)
+                    .log("Command failed within a response; its client is disconnected");
             ending.end(); // the client would take anything sent now for the rest of a literal
             return;
         }

@@ -11,6 +11,7 @@ import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.State;
 import io.culver.imap.protocol.Status;
 import io.culver.imap.wire.ResponseWriter;
+import io.culver.model.share.Effort;
 
 /**
  * Handles everything that happens to one connection, from the greeting to its end. Passes lines to
@@ -71,6 +72,12 @@ public final class InputHandler {
     public void on(Input input) {
         if (ending.hasEnded()) {
             return;
+        }
+        if (session.state() instanceof State.LoggedIn it) {
+            Effort.chargeTo(it.account().identity().account());
+        }
+        if (input instanceof Input.Line) {
+            Effort.awaitTurn();
         }
         dispatcher.nameInLogs();
         dialogue.update();

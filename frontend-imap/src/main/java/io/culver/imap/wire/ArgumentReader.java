@@ -14,6 +14,7 @@ import io.culver.model.ModifiedUtf7;
 import io.culver.model.NameForm;
 import io.culver.model.RawText;
 import io.culver.model.Secret;
+import io.culver.model.share.Effort;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -143,6 +144,7 @@ public final class ArgumentReader extends CommandCursor {
             if (!elements.isEmpty()) {
                 space();
             }
+            Effort.giveWay();
             elements.add(element.get());
         }
         close();

@@ -1,8 +1,10 @@
 package io.culver.imap.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
 import io.culver.model.MailboxId;
@@ -64,5 +66,37 @@ class UnreadRangesTest {
 
     private static ContentRange range(long email, long offset, long length) {
         return new ContentRange(new EmailId(email), new Span(offset, length));
+    }
+
+    @Test
+    void aPieceEndsWithAChunkOfTheStoreAndDoesNotEndItsRange() {
+        int piece = FrontendLimits.READ_PIECE;
+        var large =
+                new UnreadRanges(
+                        ByteString.EMPTY,
+                        new MailboxId(1),
+                        List.of(range(1, 0, 10), range(2, piece - 2L, 3L * piece)));
+        List<Boolean> ends = new ArrayList<>();
+
+        assertEquals(List.of("1: 0+10"), answerPiece(large, 10, ends));
+        assertEquals(List.of("2: " + (piece - 2) + "+2"), answerPiece(large, 2, ends));
+        assertEquals(
+                List.of("2: " + piece + "+" + piece),
+                answerPiece(large, 7, ends)); // the message ends there
+
+        assertEquals(List.of(true, false, true), ends);
+        assertTrue(large.isDone());
+    }
+
+    private static List<String> answerPiece(UnreadRanges ranges, int octets, List<Boolean> ends) {
+        ReadRequest request = ranges.requestPiece();
+        var piece =
+                ReadResponse.Piece.newBuilder()
+                        .setOctets(ByteString.copyFrom(new byte[octets]))
+                        .setLast(true);
+        ranges.accept(
+                ReadResponse.newBuilder().addPieces(piece).build(),
+                (_, _, isLast) -> ends.add(isLast));
+        return request.getStretchesList().stream().map(UnreadRangesTest::show).toList();
     }
 }

@@ -35,7 +35,10 @@ public final class AppendCall implements AutoCloseable {
     private final Channel channel;
     private final Retries retries;
     private final List<AppendRequest> buffered = new ArrayList<>();
+
+    /** Of the messages that were announced. */
     private long octets;
+
     private BlockingClientCall<AppendRequest, AppendResponse> call;
     private Optional<AppendResponse> early = Optional.empty();
     private final AppendRequest.Start header;
@@ -71,6 +74,7 @@ public final class AppendCall implements AutoCloseable {
         AppendRequest.Start.Builder message =
                 start.toBuilder().setFlags(FlagCodec.encode(flags)).setOctets(size.octets());
         date.ifPresent(it -> message.setInternalDate(InternalDateCodec.encode(it)));
+        octets += size.octets();
         send(AppendRequest.newBuilder().setStart(message).build());
         start = AppendRequest.Start.getDefaultInstance(); // only the first message has these fields
     }
@@ -82,7 +86,7 @@ public final class AppendCall implements AutoCloseable {
     }
 
     private void send(AppendRequest request) {
-        octets += request.getOctets().size();
+
         if (isRepeatable()) {
             buffered.add(request);
         } else {

@@ -21,6 +21,12 @@ public final class CallLimits {
     /** The largest gRPC message, in octets. The longest list of mailboxes must fit. */
     public static final int MESSAGE = 32 * 1024 * 1024;
 
+    /**
+     * What gRPC buffers for a stream whose receiver does not read, outside the heap. Left to
+     * itself, it would raise that to 8 MiB.
+     */
+    public static final int STREAM_WINDOW = 1024 * 1024;
+
     /** Attempts of a call, including the first; progress of a stream resets the count. */
     static final int ATTEMPTS = 5;
 

@@ -17,6 +17,7 @@ import io.grpc.stub.BlockingClientCall;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -89,8 +90,26 @@ public final class Calls {
         stream(call, consumer, CallLimits.SILENCE);
     }
 
+    /**
+     * As {@link #stream}, for a consumer that may wait for long. It also gets an action that
+     * cancels the call, which frees the responses that have arrived meanwhile.
+     *
+     * @return false if the consumer has cancelled the call
+     */
+    public <T> boolean streamUntilCancelled(
+            Supplier<BlockingClientCall<?, T>> call, BiConsumer<T, Runnable> consumer) {
+        return streamUntilCancelled(call, consumer, CallLimits.SILENCE);
+    }
+
     <T> void stream(
             Supplier<BlockingClientCall<?, T>> call, Consumer<T> consumer, Duration silence) {
+        var _ = streamUntilCancelled(call, (next, _) -> consumer.accept(next), silence);
+    }
+
+    private <T> boolean streamUntilCancelled(
+            Supplier<BlockingClientCall<?, T>> call,
+            BiConsumer<T, Runnable> consumer,
+            Duration silence) {
         Retries retries = retries();
         while (true) {
             try (Context.CancellableContext context = Context.current().withCancellation()) {
@@ -98,10 +117,13 @@ public final class Calls {
                 for (T next = read(responses, silence);
                         next != null;
                         next = read(responses, silence)) {
-                    consumer.accept(next);
+                    consumer.accept(next, context::close);
+                    if (context.isCancelled() && !Context.current().isCancelled()) {
+                        return false;
+                    }
                     retries.reset();
                 }
-                return;
+                return true;
             } catch (StatusException failure) {
                 retries.afterRead(GrpcErrors.unchecked(failure));
             } catch (TimeoutException _) {

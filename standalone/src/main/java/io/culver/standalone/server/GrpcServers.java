@@ -79,6 +79,7 @@ final class GrpcServers {
                         .callExecutor(new ExceptProbes(threads))
                         .maxInboundMessageSize(CallLimits.MESSAGE)
                         .maxInboundMetadataSize(METADATA_OCTETS_MAX)
+                        .flowControlWindow(CallLimits.STREAM_WINDOW)
                         .keepAliveTime(CALLER_PING_SECONDS, TimeUnit.SECONDS)
                         .keepAliveTimeout(CALLER_SILENCE_SECONDS, TimeUnit.SECONDS);
         services.forEach(builder::addService);

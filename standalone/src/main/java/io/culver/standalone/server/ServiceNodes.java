@@ -1,5 +1,6 @@
 package io.culver.standalone.server;
 
+import io.culver.proto.client.CallLimits;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.trust.ProcessRole;
@@ -40,7 +41,9 @@ final class ServiceNodes {
     }
 
     private Nodes connect(ProcessRole service, String key, String target) {
-        NettyChannelBuilder builder = GrpcServers.networkChannel(target, trust.channel(service));
+        NettyChannelBuilder builder =
+                GrpcServers.networkChannel(target, trust.channel(service))
+                        .flowControlWindow(CallLimits.STREAM_WINDOW);
         Ring ring =
                 service == ProcessRole.MAILBOX ? Nodes.weightedRing(builder) : Nodes.ring(builder);
         ring.introduce(process.introduction(), trust.callsWithTls());
