@@ -1,12 +1,15 @@
 package io.culver.proto;
 
 import io.culver.model.ListedMailbox;
+import io.culver.model.MailboxBranch;
 import io.culver.model.MailboxId;
+import io.culver.model.MailboxName;
 import io.culver.model.MailboxSnapshot;
 import io.culver.model.MailboxStatus;
 import io.culver.model.Rights;
 import io.culver.model.SpecialUse;
 import io.culver.model.Uid;
+import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.ListResponse;
 import io.culver.proto.model.v1.ModelProto;
 import java.util.Optional;
@@ -134,5 +137,20 @@ public final class MailboxCodec {
             case TRASH -> Optional.of(SpecialUse.TRASH);
             case UNRECOGNIZED -> throw Malformed.refusal("malformed special use");
         };
+    }
+
+    public static ListRequest.Branch encode(MailboxBranch branch) {
+        return ListRequest.Branch.newBuilder()
+                .setTop(branch.top().map(MailboxName::value).orElse(""))
+                .setWhole(branch.isWhole())
+                .build();
+    }
+
+    public static MailboxBranch decode(ListRequest.Branch branch) {
+        return new MailboxBranch(
+                Optional.of(branch.getTop())
+                        .filter(it -> !it.isEmpty())
+                        .map(NameCodec::mailboxName),
+                branch.getWhole());
     }
 }

@@ -1,6 +1,7 @@
 package io.culver.imap.base;
 
 import io.culver.imap.base.MailboxTree.Node;
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.protocol.Command;
 import io.culver.imap.protocol.ListReturnOption;
 import io.culver.imap.protocol.Registry;
@@ -12,6 +13,7 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.ListedMailbox;
 import io.culver.model.SpecialUse;
+import io.culver.model.share.Effort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +44,11 @@ final class ListCommand implements Command.Authenticated<ListRequest> {
             out.send(ListResponse.separator("LIST"));
             return Reply.ok("LIST completed");
         }
-        var tree = MailboxTree.of(state, request.patterns());
+        return Effort.read(FrontendLimits.MATCHING, () -> list(request, state, out));
+    }
+
+    private static Reply list(ListRequest request, State.LoggedIn state, Responder out) {
+        var tree = MailboxTree.of(state, request.patterns(), request.selection().isRecursive());
         char separator = state.session().names().separator();
         List<BiConsumer<ListedMailbox, Responder>> extensions =
                 request.extensionOptions().stream().map(option -> option.begin(state)).toList();

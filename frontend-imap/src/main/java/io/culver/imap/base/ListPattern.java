@@ -1,8 +1,12 @@
 package io.culver.imap.base;
 
 import io.culver.imap.wire.ArgumentReader;
+import io.culver.model.Normalization;
+import io.culver.model.share.Effort;
 import java.text.Normalizer;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * A mailbox name with wildcards: {@code *} matches any characters, {@code %} any within one level
@@ -11,6 +15,11 @@ import java.util.Optional;
 public record ListPattern(String text) {
 
     private static final String INBOX = "INBOX";
+
+    /** Comparisons of characters. */
+    private static final int BETWEEN_PAUSES = 16_384;
+
+    private static final Pattern WILDCARDS = Pattern.compile("[*%]{2,}+");
 
     /** The empty pattern, which no name matches. RFC 9051 §6.3.9 */
     public static final ListPattern EMPTY = new ListPattern("");
@@ -40,23 +49,43 @@ public record ListPattern(String text) {
         if (pattern.isEmpty()) {
             return EMPTY;
         }
+        String text = Normalization.of(reference + pattern, Normalizer.Form.NFC); // like names
+        boolean mayHaveRun =
+                text.indexOf('*') != text.lastIndexOf('*')
+                        || text.indexOf('%') != text.lastIndexOf('%');
         return new ListPattern(
-                Normalizer.normalize(reference + pattern, Normalizer.Form.NFC)); // like names
+                mayHaveRun ? WILDCARDS.matcher(text).replaceAll(ListPattern::shortest) : text);
+    }
+
+    /**
+     * Each comparison would pass all wildcards of a run. LSUB asks whether the last one is {@code
+     * %}.
+     */
+    private static String shortest(MatchResult run) {
+        String wildcards = run.group();
+        if (!wildcards.contains("*")) {
+            return "%";
+        }
+        return wildcards.endsWith("%") ? "*%" : "*";
     }
 
     /** False only if this matches neither the shown name nor any name above or below it. */
     public boolean mayConcern(String name) {
-        int literal = 0;
-        while (literal < text.length()
-                && text.charAt(literal) != '*'
-                && text.charAt(literal) != '%') {
-            literal++;
+        return text.regionMatches(true, 0, name, 0, Math.min(literal().length(), name.length()));
+    }
+
+    /** The text before the first wildcard. */
+    String literal() {
+        int end = 0;
+        while (end < text.length() && text.charAt(end) != '*' && text.charAt(end) != '%') {
+            end++;
         }
-        return text.regionMatches(true, 0, name, 0, Math.min(literal, name.length()));
+        return text.substring(0, end);
     }
 
     /** Whether a shown name matches. */
     public boolean matches(String name, char separator) {
+        Effort.giveWay();
         boolean startsWithInbox =
                 name.startsWith(INBOX)
                         && (name.length() == INBOX.length()
@@ -77,7 +106,10 @@ public record ListPattern(String text) {
         int percentAt = 0;
         int p = 0;
         int n = 0;
-        while (n < name.length()) {
+        for (int step = 1; n < name.length(); step++) {
+            if (step % BETWEEN_PAUSES == 0) {
+                Effort.giveWay();
+            }
             char expected = p < text.length() ? text.charAt(p) : 0;
             if (expected == '*') {
                 star = p++;

@@ -1,6 +1,7 @@
 package io.culver.imap.base;
 
 import io.culver.imap.base.MailboxTree.Node;
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.protocol.Command;
 import io.culver.imap.protocol.Reply;
 import io.culver.imap.protocol.Responder;
@@ -9,6 +10,7 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.NameForm;
 import io.culver.model.SpecialUse;
+import io.culver.model.share.Effort;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,10 @@ final class Lsub implements Command.Authenticated<Lsub.Request> {
 
     @Override
     public Reply run(Request request, State.LoggedIn state, Responder out) {
+        return Effort.read(FrontendLimits.MATCHING, () -> list(request, state, out));
+    }
+
+    private static Reply list(Request request, State.LoggedIn state, Responder out) {
         Map<String, List<String>> found = new TreeMap<>();
         var tree = MailboxTree.of(state, List.of(request.pattern()));
         for (Node mailbox : tree.nodes()) {

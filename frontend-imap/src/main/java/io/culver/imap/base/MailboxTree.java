@@ -55,14 +55,24 @@ public final class MailboxTree {
     }
 
     /**
-     * The mailboxes that a session sees now, without other accounts that these patterns do not
-     * concern.
+     * The mailboxes that a session sees now. It may lack those that match no pattern, but knows
+     * which of the others have children.
      */
     public static MailboxTree of(State.LoggedIn state, List<ListPattern> patterns) {
+        return of(state, patterns, false);
+    }
+
+    /**
+     * @param needsAllBelow whether the names below those that match are needed, too
+     */
+    static MailboxTree of(State.LoggedIn state, List<ListPattern> patterns, boolean needsAllBelow) {
         NameForm form = state.session().names();
         Predicate<MailboxName> isNeeded =
                 root -> patterns.stream().anyMatch(it -> it.mayConcern(form.toShown(root)));
-        return new MailboxTree(state.account().mailboxes(isNeeded), form);
+        return new MailboxTree(
+                state.account()
+                        .mailboxes(isNeeded, PatternBranches.of(patterns, form, needsAllBelow)),
+                form);
     }
 
     private void addMissingParents(String name) {

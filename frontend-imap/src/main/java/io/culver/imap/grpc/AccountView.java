@@ -6,6 +6,7 @@ import io.culver.model.AccountUse;
 import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
 import io.culver.model.ListedMailbox;
+import io.culver.model.MailboxBranch;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.MailboxSnapshot;
@@ -14,6 +15,7 @@ import io.culver.model.MessageRows;
 import io.culver.model.SearchCriteria;
 import io.culver.model.SearchedMailbox;
 import io.culver.model.UidSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,6 +53,20 @@ record AccountView(AccountUse use, String prefix) {
 
     MailboxName toStored(MailboxName shown) {
         return isOwn() ? shown : new MailboxName(shown.value().substring(prefix.length()));
+    }
+
+    /** What these branches have of another user's account. */
+    List<MailboxBranch> toStoredBranches(List<MailboxBranch> shown) {
+        List<MailboxBranch> stored = new ArrayList<>();
+        for (MailboxBranch it : shown) {
+            if (it.top().filter(this::contains).isPresent()) {
+                stored.add(new MailboxBranch(it.top().map(this::toStored), it.isWhole()));
+            } else if (prefix.startsWith(
+                    it.top().map(top -> top.value() + MailboxName.SEPARATOR).orElse(""))) {
+                stored.add(new MailboxBranch(Optional.empty(), it.isWhole()));
+            }
+        }
+        return stored;
     }
 
     private MailboxName toShown(MailboxName stored) {

@@ -4,6 +4,7 @@ import io.culver.imap.store.MailboxNamespace;
 import io.culver.model.AccountUse;
 import io.culver.model.GroupName;
 import io.culver.model.ListedMailbox;
+import io.culver.model.MailboxBranch;
 import io.culver.proto.IdCodec;
 import io.culver.proto.MailboxCodec;
 import io.culver.proto.NameCodec;
@@ -35,7 +36,18 @@ final class GrpcListing {
             Map<AccountView, List<ListedMailbox>> shared) {}
 
     Result list() {
-        ListRequest request = ListRequest.newBuilder().setAccountId(account.id()).build();
+        return list(List.of());
+    }
+
+    /**
+     * @param branches by their stored names; none for all mailboxes
+     */
+    Result list(List<MailboxBranch> branches) {
+        ListRequest request =
+                ListRequest.newBuilder()
+                        .setAccountId(account.id())
+                        .addAllBranches(branches.stream().map(MailboxCodec::encode).toList())
+                        .build();
         ListResponse response = account.calls().read(() -> account.mailboxes().list(request));
         return new Result(
                 shown(response.getMailboxesList(), account.view()),

@@ -14,6 +14,7 @@ import io.culver.model.GroupName;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.MailboxBranch;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.MailboxStatus;
@@ -145,9 +146,20 @@ final class JoinedAccount implements Account {
 
     @Override
     public List<ListedMailbox> mailboxes(Predicate<MailboxName> isNeeded) {
-        GrpcListing.Result mine = own.listing().list();
+        return mailboxes(isNeeded, List.of());
+    }
+
+    @Override
+    public List<ListedMailbox> mailboxes(
+            Predicate<MailboxName> isNeeded, List<MailboxBranch> branches) {
+        GrpcListing.Result mine = own.listing().list(branches);
         owners = mine.owners();
-        listed = owners.stream().filter(it -> it.root().filter(isNeeded).isPresent()).toList();
+        listed =
+                owners.stream()
+                        .filter(it -> it.root().filter(isNeeded).isPresent())
+                        .filter(it ->
+                                branches.isEmpty() || !it.toStoredBranches(branches).isEmpty())
+                        .toList();
         if (listed.isEmpty()) {
             return mine.mailboxes();
         }
@@ -156,7 +168,10 @@ final class JoinedAccount implements Account {
         for (AccountView owner : listed) {
             List<ListedMailbox> shared = mine.shared().get(owner);
             if (shared == null) {
-                shared = ofOther(others.apply(owner), GrpcAccount::mailboxes).orElse(List.of());
+                List<MailboxBranch> stored = owner.toStoredBranches(branches);
+                shared =
+                        ofOther(others.apply(owner), it -> it.listing().list(stored).mailboxes())
+                                .orElse(List.of());
             }
             shared.forEach(it -> all.merge(it.name(), it, JoinedAccount::merge));
         }

@@ -6,6 +6,7 @@ import io.culver.model.AccountNews;
 import io.culver.model.AnnotationName;
 import io.culver.model.GroupName;
 import io.culver.model.ListedMailbox;
+import io.culver.model.MailboxBranch;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.MailboxStatus;
@@ -76,6 +77,15 @@ public interface Account {
      */
     default List<ListedMailbox> mailboxes(Predicate<MailboxName> isNeeded) {
         return mailboxes();
+    }
+
+    /**
+     * The same, but names that these branches do not need may be missing. Without branches, none
+     * is.
+     */
+    default List<ListedMailbox> mailboxes(
+            Predicate<MailboxName> isNeeded, List<MailboxBranch> branches) {
+        return mailboxes(isNeeded);
     }
 
     /**

@@ -17,11 +17,13 @@ import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.UidValidity;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.HashPMap;
 import org.pcollections.HashTreePMap;
 import org.pcollections.TreePMap;
@@ -274,6 +276,27 @@ public final class AccountState {
         return all.stream().map(this::listed).toList();
     }
 
+    /** The names of mailboxes below one, or of all, in their order. Finds the first at once. */
+    Stream<MailboxName> mailboxesBelow(Optional<MailboxName> top) {
+        return below(top, names::ceilingKey, names::higherKey);
+    }
+
+    /** The same for subscribed names. */
+    Stream<MailboxName> subscriptionsBelow(Optional<MailboxName> top) {
+        return below(top, subscriptions::ceiling, subscriptions::higher);
+    }
+
+    private static Stream<MailboxName> below(
+            Optional<MailboxName> top,
+            Function<MailboxName, @Nullable MailboxName> ceiling,
+            Function<MailboxName, @Nullable MailboxName> higher) {
+        Optional<MailboxName> least =
+                top.isPresent() ? top.get().leastChild() : Optional.of(MailboxName.LEAST);
+        return Stream.iterate(least.map(ceiling), Optional::isPresent, it -> it.map(higher))
+                .map(Optional::orElseThrow)
+                .takeWhile(it -> top.map(it::isBelow).orElse(true));
+    }
+
     /** What LIST shows of a name, whether or not the mailbox exists. */
     ListedMailbox listed(MailboxName name) {
         Optional<MailboxState> mailbox = mailbox(name);
@@ -286,16 +309,7 @@ public final class AccountState {
 
     /** The names of the mailboxes below this one, at any depth. */
     List<MailboxName> namesBelow(MailboxName name) {
-        List<MailboxName> below = new ArrayList<>();
-        // Names such as "a-b" sort between "a" and "a/b": skip them.
-        for (MailboxName it : names.tailMap(name, false).keySet()) {
-            if (it.isBelow(name)) {
-                below.add(it);
-            } else if (!it.value().startsWith(name.value())) {
-                break;
-            }
-        }
-        return below;
+        return mailboxesBelow(Optional.of(name)).toList();
     }
 
     /** Whether an entry with this change and number can be the next one. */

@@ -8,17 +8,23 @@ import io.culver.model.Flags;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.MailboxBranch;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
+import io.culver.model.NamespaceNames;
 import io.culver.model.Right;
 import io.culver.model.Rights;
+import io.culver.model.share.Effort;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What somebody may do in an account. Each request names its rights here, and nowhere else. Fails
@@ -64,6 +70,42 @@ public final class Permissions {
                 .filter(it -> it.rights().contains(Right.LOOKUP))
                 .sorted(Comparator.comparing(ListedMailbox::name))
                 .toList();
+    }
+
+    /** As {@link #list()}, but only what these branches need. */
+    public List<ListedMailbox> list(List<MailboxBranch> branches) {
+        SortedSet<MailboxName> names = new TreeSet<>();
+        for (MailboxBranch branch : branches) {
+            Effort.giveWay();
+            branch.top()
+                    .filter(it ->
+                            isListed(it)
+                                    || (actor instanceof Actor.Owner && state.isSubscribed(it)))
+                    .ifPresent(names::add);
+            Stream<MailboxName> below = state.mailboxesBelow(branch.top()).filter(this::isListed);
+            (branch.isWhole() ? below : below.limit(1)).forEach(names::add);
+            if (branch.isWhole() && actor instanceof Actor.Owner) {
+                state.subscriptionsBelow(branch.top()).forEach(names::add);
+            }
+            // In some forms of names, the other mailboxes seem to be its children.
+            if (branch.top().filter(MailboxName::isInbox).isPresent()) {
+                state.mailboxesBelow(Optional.empty())
+                        .filter(this::isListedBesideInbox)
+                        .findFirst()
+                        .ifPresent(names::add);
+            }
+        }
+        return names.stream().map(this::listed).toList();
+    }
+
+    private boolean isListedBesideInbox(MailboxName name) {
+        return !name.isInbox()
+                && (actor instanceof Actor.Guest || !NamespaceNames.contain(name))
+                && isListed(name);
+    }
+
+    private boolean isListed(MailboxName name) {
+        return state.mailbox(name).filter(it -> rightsOn(it).contains(Right.LOOKUP)).isPresent();
     }
 
     private static ListedMailbox listed(MailboxState mailbox, Rights rights) {

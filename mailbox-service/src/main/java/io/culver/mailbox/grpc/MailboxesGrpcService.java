@@ -26,6 +26,7 @@ import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.MailboxBranch;
 import io.culver.model.MailboxName;
 import io.culver.model.Origin;
 import io.culver.model.Right;
@@ -97,10 +98,16 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
                 };
         AccountState state = access.withoutCheck(request.getAccountId()).current();
         var listed = ListResponse.newBuilder();
-        access.permissions(request.getAccountId(), state)
-                .list()
-                .forEach(mailbox -> listed.addMailboxes(MailboxCodec.encode(mailbox)));
-        shared.list(use.account(), owners.get()).forEach(it -> listed.addOwners(encode(it)));
+        Permissions permissions = access.permissions(request.getAccountId(), state);
+        List<MailboxBranch> branches =
+                request.getBranchesList().stream().map(MailboxCodec::decode).toList();
+        if (branches.isEmpty()) {
+            permissions.list().forEach(it -> listed.addMailboxes(MailboxCodec.encode(it)));
+            shared.list(use.account(), owners.get()).forEach(it -> listed.addOwners(encode(it)));
+        } else {
+            permissions.list(branches).forEach(it -> listed.addMailboxes(MailboxCodec.encode(it)));
+            owners.get().owners().forEach(it -> listed.addOwners(encode(it)));
+        }
         Unary.answer(response, listed.build());
     }
 

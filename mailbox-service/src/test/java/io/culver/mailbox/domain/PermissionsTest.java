@@ -16,6 +16,7 @@ import io.culver.model.AnnotationName;
 import io.culver.model.Flags;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
+import io.culver.model.MailboxBranch;
 import io.culver.model.MailboxName;
 import io.culver.model.Octets;
 import io.culver.model.Right;
@@ -27,8 +28,10 @@ import io.culver.model.UidSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -222,5 +225,26 @@ class PermissionsTest {
         story.grant(Story.create("a/b/c"));
         assertEquals(story.mailbox("a").acl(), story.mailbox("a/b/c").acl());
         assertTrue(story.mailbox("other").acl().isEmpty());
+    }
+
+    private static List<String> listed(Story story, Actor actor, String top, boolean isWhole) {
+        var branch = new MailboxBranch(Optional.of(new MailboxName(top)), isWhole);
+        return new Permissions(story.state(), actor)
+                .list(List.of(branch)).stream().map(it -> it.name().value()).toList();
+    }
+
+    @Test
+    void theListOfOneNameHasOneOfItsChildrenAndNoOtherMailbox() {
+        Story story = Story.with("a-b", "a/b/c", "a/d", "ab");
+        IntStream.range(0, 2_000).forEach(it -> story.grant(Story.create("z/" + it)));
+        story.grant(share("a/d", "fred", "l"));
+        var fred = new Actor.Guest(FRED, Set.of());
+
+        assertEquals(List.of("a", "a/b"), listed(story, new Actor.Owner(), "a", false));
+        assertEquals(
+                List.of("a", "a/b", "a/b/c", "a/d"), listed(story, new Actor.Owner(), "a", true));
+        assertEquals(List.of("z/1"), listed(story, new Actor.Owner(), "z/1", false));
+        assertEquals(List.of("a/d"), listed(story, fred, "a", false));
+        assertEquals(List.of(), listed(story, fred, "z", true));
     }
 }

@@ -52,7 +52,8 @@ public final class ListFile {
             Pattern.compile("\\A\"?(?i:sep=)([;,|\\t])\"?\\R");
 
     /** Also no-break and zero-width spaces, which come with text from web pages. */
-    private static final Pattern PADDING = Pattern.compile("^[\\s\\h\\u200B]+|[\\s\\h\\u200B]+$");
+    private static final Pattern PADDING =
+            Pattern.compile("^[\\s\\h\\u200B]++|(?<![\\s\\h\\u200B])[\\s\\h\\u200B]++$");
 
     /** The characters at the beginning by which the format is recognized. */
     private static final int HEAD_LENGTH = 1 << 20;

@@ -4,6 +4,7 @@ import io.culver.imap.base.ListPattern;
 import io.culver.imap.base.ListResponse;
 import io.culver.imap.base.MailboxTree;
 import io.culver.imap.base.MailboxTree.Node;
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.protocol.Command;
 import io.culver.imap.protocol.Reply;
 import io.culver.imap.protocol.Responder;
@@ -12,6 +13,7 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.MailboxName;
 import io.culver.model.SpecialUse;
+import io.culver.model.share.Effort;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,6 +38,10 @@ final class Xlist implements Command.Authenticated<Xlist.Request> {
 
     @Override
     public Reply run(Request request, State.LoggedIn state, Responder out) {
+        return Effort.read(FrontendLimits.MATCHING, () -> list(request, state, out));
+    }
+
+    private static Reply list(Request request, State.LoggedIn state, Responder out) {
         ListPattern pattern = request.pattern();
         if (pattern.equals(ListPattern.EMPTY)) {
             out.send(ListResponse.separator("XLIST"));
