@@ -5,6 +5,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
 import io.culver.model.SearchCriteria.DateOf;
 import io.culver.model.UidSet;
+import io.culver.model.share.Effort;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -109,6 +110,7 @@ public final class Criteria {
         List<SelectedRows> selected = new ArrayList<>();
         for (int i = 0; i < messages.segments().size(); i++) {
             Segment segment = messages.segments().get(i);
+            Effort.giveWay();
             BitSet rows = search.rows(segment);
             if (!rows.isEmpty()) {
                 selected.add(new SelectedRows(i, segment, rows));
@@ -172,6 +174,7 @@ public final class Criteria {
 
     private static RowSearch rows(RowTest test) {
         return segment -> {
+            Effort.giveWay();
             BitSet rows = new BitSet(segment.count());
             for (int row = 0; row < segment.count(); row++) {
                 if (test.test(segment, row)) {

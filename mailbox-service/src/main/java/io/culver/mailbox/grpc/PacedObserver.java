@@ -1,9 +1,14 @@
 package io.culver.mailbox.grpc;
 
+import com.google.protobuf.MessageLite;
+import io.culver.mailbox.limits.MailboxLimit;
+import io.culver.mailbox.limits.WorkLimits;
+import io.culver.model.share.TransferMemory;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -17,7 +22,18 @@ final class PacedObserver<R> {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
+    /** Whether it needs a lease to wait. Its callers resume a call that has failed. */
+    private final boolean isDownload;
+
+    private Optional<TransferMemory.Lease> lease = Optional.empty();
+    private volatile boolean hasLostLease;
+
     PacedObserver(StreamObserver<R> observer) {
+        this(observer, false);
+    }
+
+    PacedObserver(StreamObserver<R> observer, boolean isDownload) {
+        this.isDownload = isDownload;
         call = (ServerCallStreamObserver<R>) observer;
         call.setOnReadyHandler(this::wakeUp);
         call.setOnCancelHandler(this::wakeUp);
@@ -39,8 +55,24 @@ final class PacedObserver<R> {
      *     disconnected
      */
     void send(R response) {
+        if (isDownload && lease.isEmpty() && !call.isReady()) {
+            lease =
+                    TransferMemory.OF_THIS_PROCESS.take(
+                            WorkLimits.WAITING_DOWNLOAD, this::loseLease);
+            if (lease.isEmpty()) {
+                hasLostLease = true;
+            }
+        }
         awaitReady();
         call.onNext(response);
+        if (response instanceof MessageLite message) {
+            lease.ifPresent(it -> it.count(message.getSerializedSize()));
+        }
+    }
+
+    private void loseLease() {
+        hasLostLease = true;
+        wakeUp();
     }
 
     private void awaitReady() {
@@ -49,6 +81,9 @@ final class PacedObserver<R> {
             while (!call.isReady()) {
                 if (call.isCancelled()) {
                     throw cancelled();
+                }
+                if (hasLostLease) {
+                    throw MailboxLimit.TRANSFER_MEMORY.refusal(WorkLimits.QUEUE);
                 }
                 changed.await();
             }
@@ -65,10 +100,12 @@ final class PacedObserver<R> {
     }
 
     void complete() {
+        lease.ifPresent(TransferMemory.Lease::close);
         call.onCompleted();
     }
 
     void fail(RuntimeException failure) {
+        lease.ifPresent(TransferMemory.Lease::close);
         call.onError(failure);
     }
 }

@@ -2,6 +2,7 @@ package io.culver.mailbox.grpc;
 
 import com.google.protobuf.MessageLite;
 import io.culver.mailbox.work.Step;
+import io.culver.model.share.Effort;
 import io.culver.proto.server.Streams;
 import io.culver.storage.Parallel;
 import io.grpc.Context;
@@ -41,9 +42,9 @@ public final class Streaming implements Streams {
             observer.onCompleted();
             return;
         }
-        var paced = new PacedObserver<>(observer);
+        var paced = new PacedObserver<>(observer, Step.isDownload());
         Consumer<R> out = response -> Step.pause(size(response), () -> paced.send(response));
-        Runnable steps = Step.next(() -> handler.accept(out));
+        Runnable steps = Step.next(Effort.continued(() -> handler.accept(out)));
         Runnable work =
                 () -> {
                     try {

@@ -3,7 +3,12 @@ package io.culver.mailbox.grpc;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.culver.mailbox.work.Job;
+import io.culver.mailbox.work.Step;
 import io.culver.mailbox.work.Workload;
+import io.culver.model.AccountId;
+import io.culver.model.share.Effort;
+import io.culver.model.share.ProcessorShares;
+import io.culver.model.share.TransferMemory;
 import io.culver.proto.IdCodec;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.mailbox.v1.AddEmailRequest;
@@ -54,7 +59,13 @@ public final class WorkInterceptor implements ServerInterceptor {
         }
         Optional<Job.Kind> kind = kind(method);
         ServerCall.Listener<Q> handler = next.startCall(call, headers);
-        return kind.isEmpty() ? handler : new Steps<>(call, handler, kind.get());
+        if (kind.isEmpty()) {
+            return handler;
+        }
+        var steps = new Steps<>(call, handler, kind.get());
+        return call.getMethodDescriptor().getType().clientSendsOneMessage()
+                ? steps
+                : new UploadLeases<>(call, steps, TransferMemory.OF_THIS_PROCESS);
     }
 
     private static Optional<Job.Kind> kind(String method) {
@@ -119,6 +130,13 @@ public final class WorkInterceptor implements ServerInterceptor {
         return field != null && change.getField(field).equals(true);
     }
 
+    private static void pauseWithoutSlot(Runnable pause) {
+        Step.elsewhere(() -> {
+            pause.run();
+            return true;
+        });
+    }
+
     private static Duration timeLeft() {
         Deadline deadline = Context.current().getDeadline();
         long most = CallLimits.STREAM.toNanos();
@@ -133,6 +151,7 @@ public final class WorkInterceptor implements ServerInterceptor {
         private final ServerCall<Q, ?> call;
         private final Job.Kind kind;
         private @Nullable Job job;
+        private Optional<AccountId> user = Optional.empty();
         private boolean isOver;
 
         Steps(ServerCall<Q, ?> call, ServerCall.Listener<Q> handler, Job.Kind kind) {
@@ -157,10 +176,9 @@ public final class WorkInterceptor implements ServerInterceptor {
 
         private Job accept(Message request) {
             Job.Kind actual = mayBeDone(request) ? Job.Kind.SEQUEL : kind;
+            user = RequestAccount.in(request).map(it -> IdCodec.accountUse(it).user());
             return workload.accept(
-                    isIndexing(call, request) ? Job.Kind.BACKGROUND : actual,
-                    RequestAccount.in(request).map(it -> IdCodec.accountUse(it).user()),
-                    timeLeft());
+                    isIndexing(call, request) ? Job.Kind.BACKGROUND : actual, user, timeLeft());
         }
 
         @Override
@@ -180,10 +198,27 @@ public final class WorkInterceptor implements ServerInterceptor {
                 accepted.run(() -> {
                     isOver = call.isCancelled();
                     if (!isOver) {
-                        work.run();
+                        share(accepted, work);
                     }
                 });
             }
+        }
+
+        /** Long work gives way to others, and a read ends with its call. */
+        private void share(Job accepted, Runnable work) {
+            var effort =
+                    new Effort(
+                            ProcessorShares.OF_THIS_PROCESS,
+                            Context.current()::isCancelled,
+                            WorkInterceptor::pauseWithoutSlot);
+            effort.run(() -> {
+                user.ifPresent(Effort::chargeTo);
+                if (accepted.reads()) {
+                    Effort.read(work);
+                } else {
+                    work.run();
+                }
+            });
         }
     }
 }

@@ -11,6 +11,7 @@ import java.time.Duration;
  */
 public enum MailboxLimit {
     OVERLOAD(MailError.UNAVAILABLE, "The node is overloaded"),
+    TRANSFER_MEMORY(MailError.UNAVAILABLE, "Too many downloads and uploads at once"),
     ACCOUNT_CALLS(MailError.UNAVAILABLE, "The account has too many calls at once"),
     QUEUED_REQUESTS(MailError.UNAVAILABLE, "The account is busy"),
     QUEUE_TIME(MailError.UNAVAILABLE, "The account is busy"),

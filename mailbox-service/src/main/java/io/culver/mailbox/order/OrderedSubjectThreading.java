@@ -1,5 +1,6 @@
 package io.culver.mailbox.order;
 
+import io.culver.model.share.Effort;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -26,7 +27,7 @@ final class OrderedSubjectThreading {
                 threads.add(ThreadNode.of(message));
             }
         }
-        threads.sort(ThreadNode.BY_DATE);
+        threads.sort(Effort.givingWay(ThreadNode.BY_DATE));
         return threads;
     }
 

@@ -1,5 +1,6 @@
 package io.culver.mailbox.order;
 
+import io.culver.model.share.Effort;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,10 +16,10 @@ final class ReferencesThreading {
         threads.stream()
                 .filter(ThreadNode::isDummy)
                 .forEach(dummy -> dummy.replies().sort(ThreadNode.BY_DATE));
-        threads.sort(ThreadNode.BY_DATE); // step 4
+        threads.sort(Effort.givingWay(ThreadNode.BY_DATE)); // step 4
         List<ThreadNode> merged = mergeSubjects(threads); // step 5
         sortReplies(merged); // step 6
-        merged.sort(ThreadNode.BY_DATE);
+        merged.sort(Effort.givingWay(ThreadNode.BY_DATE));
         return merged;
     }
 
@@ -60,6 +61,7 @@ final class ReferencesThreading {
     }
 
     private static boolean hasSubject(ThreadNode thread) {
+        Effort.giveWay();
         return subject(thread).length > 0;
     }
 

@@ -4,6 +4,7 @@ import io.culver.model.Relevancy;
 import io.culver.model.SortCriterion;
 import io.culver.model.SortKey;
 import io.culver.model.SortOrder;
+import io.culver.model.share.Effort;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -42,6 +43,7 @@ public final class Sorting {
         order.criteria().stream()
                 .map(criterion -> comparator(criterion, relevancy))
                 .reduce(Comparator::thenComparing)
+                .map(Effort::givingWay)
                 .ifPresent(sorted::sort);
         return sorted;
     }

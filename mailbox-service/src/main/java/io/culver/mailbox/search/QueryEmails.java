@@ -22,6 +22,7 @@ import io.culver.model.Uid;
 import io.culver.model.email.EmailQuery;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.EmailState;
+import io.culver.model.share.Effort;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -181,6 +182,7 @@ public final class QueryEmails implements EmailViews.Turns {
                     return order.isReverse() ? ascending.reversed() : ascending;
                 })
                 .reduce(Comparator::thenComparing)
+                .map(Effort::givingWay)
                 .ifPresent(emails::sort);
         var threads = new IdSet();
         return emails.stream()

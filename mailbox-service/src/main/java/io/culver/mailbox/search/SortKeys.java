@@ -31,6 +31,7 @@ import io.culver.model.PartialMeta;
 import io.culver.model.Progress;
 import io.culver.model.Span;
 import io.culver.model.UidValidity;
+import io.culver.model.share.Effort;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -201,6 +202,7 @@ public final class SortKeys {
         }
 
         MessageKeys count(MessageKeys made) {
+            Effort.giveWay();
             octets += made.octets();
             if (octets > heap.octets()) {
                 throw tooMany();

@@ -27,6 +27,7 @@ import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Span;
+import io.culver.model.share.Effort;
 import java.io.ByteArrayOutputStream;
 import java.time.Clock;
 import java.time.Duration;
@@ -275,6 +276,7 @@ public final class TextScan {
         }
 
         private void visit(EmailId email, StoredMeta stored) {
+            Effort.giveWay();
             if (isCallerGone.getAsBoolean() || clock.instant().isAfter(end)) {
                 throw budget.exceeded().refusal();
             }

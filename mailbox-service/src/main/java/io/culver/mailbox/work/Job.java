@@ -53,11 +53,16 @@ public final class Job {
         return kind == Kind.BACKGROUND;
     }
 
+    boolean isDownload() {
+        return kind == Kind.DOWNLOAD;
+    }
+
     WorkSlots slots() {
         return node.slots();
     }
 
-    private boolean reads() {
+    /** Whether it is a download or a search, which changes nothing. */
+    public boolean reads() {
         return kind == Kind.DOWNLOAD || kind == Kind.SEARCH;
     }
 

@@ -51,6 +51,11 @@ public final class Step {
         return CURRENT.isBound() && CURRENT.get().job.isBackground();
     }
 
+    /** Whether this thread sends messages or their rows to a caller. */
+    public static boolean isDownload() {
+        return CURRENT.isBound() && CURRENT.get().job.isDownload();
+    }
+
     /** The task as a further step of this thread's job, for another thread. */
     public static Runnable next(Runnable task) {
         if (!CURRENT.isBound()) {
