@@ -9,6 +9,7 @@ import io.culver.jmap.login.SharedLogin;
 import io.culver.jmap.message.BlobOctets;
 import io.culver.jmap.message.Blobs;
 import io.culver.model.Span;
+import io.culver.model.share.Effort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -45,7 +46,8 @@ final class BlobDownload {
         String name = URLDecoder.decode(path.group(3).replace("+", "%2B"), StandardCharsets.UTF_8);
         BlobOctets blob =
                 new Blobs(login.own().emails().user(), Long.MAX_VALUE)
-                        .toDownload(account.emails(), path.group(2))
+                        .toDownload(
+                                login.own().id(), path.group(1), account.emails(), path.group(2))
                         .orElseThrow(BlobDownload::notFound);
         long size = measure(blob, rooms.beginStream(login.own().id()));
         String tag = "\"" + path.group(2) + "\"";
@@ -83,7 +85,7 @@ final class BlobDownload {
     /** Counts as one of the user's streams, as it may read the whole blob. */
     private static long measure(BlobOctets blob, Runnable endOfStream) {
         try {
-            return blob.size();
+            return Effort.read(Effort.UNLIMITED, blob::size);
         } finally {
             endOfStream.run();
         }
@@ -91,7 +93,7 @@ final class BlobDownload {
 
     private static void send(InputStream octets, OutputStream out, SharedLogin login) {
         try (octets) {
-            byte[] piece = new byte[64 << 10];
+            byte[] piece = new byte[16 << 10];
             for (int count = octets.readNBytes(piece, 0, piece.length);
                     count > 0;
                     count = octets.readNBytes(piece, 0, piece.length)) {

@@ -18,6 +18,7 @@ import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.share.Effort;
 import io.culver.model.sieve.ScriptLanguage;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -137,6 +138,8 @@ public final class JmapFrontend implements Site, AutoCloseable {
             return discovery(request);
         }
         SharedLogin login = logins.of(request);
+        Effort.chargeTo(login.own().id());
+        Effort.awaitTurn();
         String route = request.method() + " " + request.path();
         if (route.startsWith("GET " + BlobDownload.PREFIX)) {
             return BlobDownload.of(request, login, rooms);

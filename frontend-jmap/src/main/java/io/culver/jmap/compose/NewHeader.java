@@ -157,7 +157,7 @@ final class NewHeader {
         String text = oneLine(name).strip();
         return !isPlain(text)
                 ? MailLines.encoded(field, text)
-                : text.matches("[\\w-]+( [\\w-]+)*")
+                : text.matches("[\\w-]++(?: [\\w-]++)*+")
                         ? text
                         : '"' + text.replaceAll("[\"\\\\]", "\\\\$0") + '"';
     }

@@ -5,10 +5,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.model.MailException;
 import io.culver.model.email.SetError;
+import io.culver.model.share.Effort;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +26,10 @@ public record Invocations(
         CallChain chain) {
     private static final Logger log = LoggerFactory.getLogger(Invocations.class);
     private static final String IMPLICIT = "Email/set";
+
+    /** The methods that change nothing, and so can end at any time. */
+    private static final Pattern READING =
+            Pattern.compile("\\w+/(get|changes|query|queryChanges|parse|lookup|validate)");
 
     /** The response without its {@code sessionState}. Fails with a {@link RequestError}. */
     public ObjectNode answer(JsonNode request) {
@@ -115,8 +122,12 @@ public record Invocations(
             throw new MethodError("unknownMethod", "No capability in using has this method");
         }
         try {
-            return room.keep(() ->
-                    method.apply(new Given("arguments", references.resolve(call.path(1), room))));
+            Supplier<JsonNode> step =
+                    () ->
+                            method.apply(
+                                    new Given("arguments", references.resolve(call.path(1), room)));
+            boolean reads = READING.matcher(call.path(0).textValue()).matches();
+            return room.keep(reads ? () -> Effort.read(JmapLimits.COMPUTING, step) : step);
         } catch (SetError error) {
             throw new MethodError(error.type(), String.valueOf(error.getMessage()));
         } catch (MailException refusal) {

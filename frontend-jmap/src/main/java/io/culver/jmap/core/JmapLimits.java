@@ -48,6 +48,21 @@ public final class JmapLimits {
     /** Of a request with its resolved references and its response. */
     public static final int TOTAL_OCTETS = 32 << 20;
 
+    /**
+     * In a request that has taken this much, fields that are too long for an envelope are cut. So a
+     * few hostile emails cannot keep a folder from being listed.
+     */
+    static final int TIGHT_OCTETS = 4 << 20;
+
+    /** What is left of such a field. */
+    public static final int CUT_FIELD_OCTETS = 1024;
+
+    /**
+     * How long one request may compute for its calls that change nothing. Programs give up after
+     * about a minute.
+     */
+    static final Duration COMPUTING = Duration.ofSeconds(30);
+
     /** Requests that take more need a turn. */
     static final int SMALL_OCTETS = 1 << 20;
 

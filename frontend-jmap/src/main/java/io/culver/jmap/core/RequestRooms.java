@@ -6,6 +6,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.share.Effort;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -14,6 +15,9 @@ import java.util.function.Supplier;
 public final class RequestRooms {
     /** The heap of a value beside its text. */
     private static final int NODE_OCTETS = 32;
+
+    /** Values that are made in well under a millisecond. */
+    private static final int BETWEEN_PAUSES = 32;
 
     private final Semaphore large = new Semaphore(JmapLimits.LARGE_REQUESTS, true);
 
@@ -62,6 +66,7 @@ public final class RequestRooms {
     public final class Room implements AutoCloseable {
         private final Turns user;
         private long used;
+        private int takings;
         private boolean isLarge;
 
         private Room(Turns user) {
@@ -73,6 +78,9 @@ public final class RequestRooms {
          * turn.
          */
         public void take(long octets) {
+            if (++takings % BETWEEN_PAUSES == 0) {
+                Effort.giveWay();
+            }
             used += octets;
             if (used > JmapLimits.TOTAL_OCTETS) {
                 throw new MailException(
@@ -91,6 +99,11 @@ public final class RequestRooms {
             }
         }
 
+        /** Whether a few more hostile fields would make the request fail. */
+        public boolean isTight() {
+            return used > JmapLimits.TIGHT_OCTETS;
+        }
+
         /** Counts a value, and each value that it has several times as often. */
         public <T extends JsonNode> T take(T value) {
             take(NODE_OCTETS + (value.isTextual() ? (long) value.textValue().length() : 0));
@@ -101,6 +114,7 @@ public final class RequestRooms {
 
         /** Runs a step, and afterwards counts only its result. */
         public <T extends JsonNode> T keep(Supplier<T> step) {
+            Effort.giveWay();
             long before = used;
             try {
                 T result = step.get();

@@ -1,5 +1,6 @@
 package io.culver.jmap.message;
 
+import io.culver.mime.DecodedPart;
 import io.culver.model.Span;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,6 +44,24 @@ public interface BlobOctets {
         @Override
         public long size() {
             return place.length();
+        }
+    }
+
+    /** A part of a message, without its transfer encoding. */
+    record Part(BlobOctets message, DecodedPart part) implements BlobOctets {
+        @Override
+        public InputStream open() {
+            return part.open(message::open, 0);
+        }
+
+        @Override
+        public InputStream open(Span span) {
+            return Blobs.cut(part.open(message::open, span.offset()), new Span(0, span.length()));
+        }
+
+        @Override
+        public long size() {
+            return part.size(message::open);
         }
     }
 }

@@ -1,35 +1,36 @@
 package io.culver.jmap.message;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.imap.store.AccountEmails;
 import io.culver.imap.store.OctetWriter;
 import io.culver.imap.store.UserServices;
 import io.culver.mime.BodyLists;
+import io.culver.mime.DecodedPart;
 import io.culver.mime.MessageReader;
 import io.culver.mime.ParsedMessage;
-import io.culver.mime.TransferEncoding;
+import io.culver.model.AccountId;
 import io.culver.model.BodyPart;
 import io.culver.model.EmailId;
+import io.culver.model.HeapShare;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Span;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.Piecewise;
+import io.culver.model.share.Effort;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +42,25 @@ public final class Blobs {
     private static final Pattern ID =
             Pattern.compile("(?:B([1-9][0-9]{0,17})|U([0-9a-f]{64}))((?:-[1-9][0-9]{0,5}){0,8})");
 
-    private static final int PIECE = 64 << 10;
+    private static final int PIECE = 16 << 10;
+
+    /** What downloads have learnt of large parts, for further ranges of them. 1 % of the heap. */
+    private static final Cache<PartKey, DecodedPart> PARTS =
+            Caffeine.newBuilder()
+                    .maximumWeight(HeapShare.OF_THIS_PROCESS.entries(1, 1))
+                    .weigher((PartKey _, DecodedPart part) -> part.weight())
+                    .executor(Runnable::run)
+                    .build();
+
+    /** A blob never changes. The account has the id that the user sees. */
+    private record PartKey(AccountId user, String account, String blob) {}
+
+    /** Finds the part with this id, of which something may be known. */
+    private interface Parts {
+        Optional<DecodedPart> get(String id, Supplier<Optional<DecodedPart>> find);
+    }
+
+    private static final Parts NEW_PARTS = (_, find) -> find.get();
     private final UserServices user;
     private long left;
 
@@ -73,19 +92,36 @@ public final class Blobs {
 
     /** The blob can be opened any number of times. */
     public Optional<Supplier<InputStream>> find(AccountEmails account, String id) {
-        return locate(account, id, false).map(it -> it::open);
+        return locate(account, id, false, NEW_PARTS).map(it -> it::open);
     }
 
     /** As {@link #find}, also for the parts of a draft's earlier versions. */
     public Optional<Supplier<InputStream>> toAttach(AccountEmails account, String id) {
-        return locate(account, id, true).map(it -> it::open);
+        return locate(account, id, true, NEW_PARTS).map(it -> it::open);
     }
 
-    public Optional<BlobOctets> toDownload(AccountEmails account, String id) {
-        return locate(account, id, false);
+    /**
+     * As {@link #find}, for a caller that may be asked for further ranges.
+     *
+     * @param accountId that of the account in the user's session
+     */
+    public Optional<BlobOctets> toDownload(
+            AccountId userId, String accountId, AccountEmails account, String id) {
+        return locate(
+                account,
+                id,
+                false,
+                (part, find) -> cached(new PartKey(userId, accountId, part), find));
     }
 
-    private Optional<BlobOctets> locate(AccountEmails account, String id, boolean isAttached) {
+    private static Optional<DecodedPart> cached(PartKey key, Supplier<Optional<DecodedPart>> find) {
+        Optional<DecodedPart> part = Optional.ofNullable(PARTS.getIfPresent(key)).or(find);
+        part.ifPresent(it -> PARTS.put(key, it));
+        return part;
+    }
+
+    private Optional<BlobOctets> locate(
+            AccountEmails account, String id, boolean isAttached, Parts known) {
         if (id.startsWith("S")) {
             return script(id).map(it -> () -> counted(new ByteArrayInputStream(it)));
         }
@@ -93,33 +129,34 @@ public final class Blobs {
         if (!name.matches()) {
             return Optional.empty();
         }
-        Deque<Integer> parts =
-                Stream.of(name.group(3).split("-", -1))
-                        .skip(1)
-                        .map(Integer::valueOf)
-                        .collect(Collectors.toCollection(ArrayDeque::new));
-        Optional<BlobOctets> blob;
-        if (name.group(1) == null) {
-            blob = uploaded(name.group(2));
-        } else {
+        List<Integer> numbers =
+                Stream.of(name.group(3).split("-", -1)).skip(1).map(Integer::valueOf).toList();
+        Optional<EmailRow> email =
+                Optional.ofNullable(name.group(1))
+                        .flatMap(it ->
+                                email(
+                                        account,
+                                        new EmailId(Long.parseLong(it)),
+                                        isAttached && !numbers.isEmpty()));
+        Optional<BlobOctets> blob =
+                name.group(1) == null
+                        ? uploaded(name.group(2))
+                        : email.map(it -> stored(account, it));
+        String path = id.substring(0, name.start(3));
+        for (int level = 0; level < numbers.size() && blob.isPresent(); level++) {
+            BlobOctets message = blob.get();
             // The structure of a stored email is known, so its part is found without parsing.
-            var email = new EmailId(Long.parseLong(name.group(1)));
-            blob = stored(account, email, Optional.ofNullable(parts.poll()), isAttached);
-        }
-        for (int number : parts) {
-            blob = blob.flatMap(message -> partOf(message, number));
+            Supplier<Optional<BodyPart>> structure =
+                    level == 0 && email.isPresent()
+                            ? () -> structure(account, email.get())
+                            : () -> Optional.of(parse(message.open()).structure());
+            int number = numbers.get(level);
+            path += "-" + number;
+            blob =
+                    known.get(path, () -> structure.get().flatMap(it -> part(it, number)))
+                            .map(it -> new BlobOctets.Part(message, it));
         }
         return blob;
-    }
-
-    /** Reads the message once to find the part, and again whenever the part is opened. */
-    private static Optional<BlobOctets> partOf(BlobOctets message, int number) {
-        BodyPart structure = parse(message.open()).structure();
-        return leaf(structure, number).map(part -> () -> decoded(message.open(), part));
-    }
-
-    private static InputStream decoded(InputStream message, BodyPart part) {
-        return EmailContents.encoding(part).decode(cut(message, part.body()));
     }
 
     private Optional<BlobOctets> uploaded(String key) {
@@ -133,45 +170,41 @@ public final class Blobs {
     }
 
     /** Requests the email first, as the contents of expunged mail can still be read. */
-    private Optional<BlobOctets> stored(
-            AccountEmails account, EmailId id, Optional<Integer> part, boolean isAttached) {
+    private static Optional<EmailRow> email(AccountEmails account, EmailId id, boolean toAttach) {
         List<EmailRow> found = new ArrayList<>();
-        if (isAttached && part.isPresent()) {
+        if (toAttach) {
             account.toAttach(id, found::add);
         } else {
             account.emails(List.of(id), found::add);
         }
-        if (found.isEmpty()) {
-            return Optional.empty();
-        }
-        EmailRow email = found.getFirst();
-        Function<Span, InputStream> message =
-                span -> counted(new EmailContents(account, found).open(email, span));
-        if (part.isEmpty()) {
-            return Optional.of(new BlobOctets.Stored(message, new Span(0, email.size())));
-        }
+        return found.stream().findFirst();
+    }
+
+    private BlobOctets stored(AccountEmails account, EmailRow email) {
+        var contents = new EmailContents(account, List.of(email));
+        return new BlobOctets.Stored(
+                span -> counted(contents.stream(email, span)), new Span(0, email.size()));
+    }
+
+    private static Optional<BodyPart> structure(AccountEmails account, EmailRow email) {
         try {
-            BodyPart structure = new EmailContents(account, found).structure(email);
-            return leaf(structure, part.get()).map(it -> storedPart(message, it));
+            return Optional.of(new EmailContents(account, List.of(email)).structure(email));
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.NO_SUCH_MESSAGE);
             return Optional.empty();
         }
     }
 
-    private static BlobOctets storedPart(Function<Span, InputStream> message, BodyPart part) {
-        TransferEncoding encoding = EmailContents.encoding(part);
-        return encoding == TransferEncoding.IDENTITY
-                ? new BlobOctets.Stored(message, part.body())
-                : () -> encoding.decode(message.apply(part.body()));
-    }
-
-    private static Optional<BodyPart> leaf(BodyPart message, int number) {
-        return BodyLists.leaves(message).stream().skip(number - 1L).findFirst();
+    private static Optional<DecodedPart> part(BodyPart message, int number) {
+        return BodyLists.leaves(message).stream()
+                .skip(number - 1L)
+                .findFirst()
+                .map(it -> new DecodedPart(EmailContents.encoding(it), it.body()));
     }
 
     private InputStream counted(InputStream octets) {
         return new Piecewise(_ -> {
+            Effort.giveWay();
             byte[] piece = read(octets, PIECE);
             left -= piece.length;
             if (left < 0) {

@@ -13,9 +13,11 @@ import io.culver.model.MetaPart;
 import io.culver.model.PartialMeta;
 import io.culver.model.Span;
 import io.culver.model.email.EmailRow;
+import io.culver.model.email.NearbyReads;
 import io.culver.model.email.Piecewise;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /** Reads the contents of a few emails together, when they are first needed. For one thread. */
@@ -37,11 +40,17 @@ public final class EmailContents {
     /** What one further call reads. */
     private static final int WINDOW = 256 << 10;
 
+    /** The same for a client that needs longer than {@link #SLOW_CLIENT} to take it. */
+    private static final int SLOW_WINDOW = 64 << 10;
+
+    private static final Duration SLOW_CLIENT = Duration.ofMillis(250);
+
     private final AccountEmails account;
     private final Set<MetaPart> parts;
     private final Map<MailboxId, List<EmailRow>> emails;
     private final Map<EmailId, PartialMeta> metas = new HashMap<>();
     private final Map<EmailId, byte[]> beginnings = new HashMap<>();
+    private final Map<EmailId, NearbyReads> nearby = new HashMap<>();
 
     /** For a caller that reads no header fields but the {@link ListedFields}. */
     public EmailContents(AccountEmails account, List<EmailRow> emails) {
@@ -90,8 +99,7 @@ public final class EmailContents {
             return new byte[0];
         }
         if (span.end() > BEGINNING) {
-            return read(email.mailboxes().getFirst(), List.of(new ContentRange(email.id(), span)))
-                    .getFirst();
+            return beyondBeginning(email).read(span);
         }
         if (beginnings.isEmpty()) {
             emails.forEach(this::readBeginnings);
@@ -100,6 +108,54 @@ public final class EmailContents {
                 Objects.requireNonNull(beginnings.get(email.id())),
                 (int) span.offset(),
                 (int) span.end());
+    }
+
+    /** Only the blocks of one email are kept. */
+    private NearbyReads beyondBeginning(EmailRow email) {
+        if (!nearby.containsKey(email.id())) {
+            nearby.clear();
+        }
+        return nearby.computeIfAbsent(
+                email.id(), _ -> new NearbyReads(email.size(), span -> read(email, span)));
+    }
+
+    private byte[] read(EmailRow email, Span span) {
+        return read(email.mailboxes().getFirst(), List.of(new ContentRange(email.id(), span)))
+                .getFirst();
+    }
+
+    /**
+     * As {@link #open}, for a download. While its client is slow, each call reads little, as that
+     * waits in memory.
+     */
+    InputStream stream(EmailRow email, Span span) {
+        return new Piecewise(new Download(email, span));
+    }
+
+    /** Returns the pieces of a span. */
+    private final class Download implements IntFunction<byte[]> {
+        private final EmailRow email;
+        private final long end;
+        private long at;
+        private long lastRead = System.nanoTime();
+        private int window = SLOW_WINDOW / 2;
+
+        Download(EmailRow email, Span span) {
+            this.email = email;
+            at = span.offset();
+            end = span.end();
+        }
+
+        @Override
+        public byte[] apply(int index) {
+            boolean isSlow = System.nanoTime() - lastRead > SLOW_CLIENT.toNanos();
+            window = isSlow ? SLOW_WINDOW : Math.min(2 * window, WINDOW);
+            byte[] piece =
+                    at == end ? new byte[0] : read(email, new Span(at, Math.min(window, end - at)));
+            at += piece.length;
+            lastRead = System.nanoTime();
+            return piece;
+        }
     }
 
     private void readBeginnings(MailboxId mailbox, List<EmailRow> rows) {

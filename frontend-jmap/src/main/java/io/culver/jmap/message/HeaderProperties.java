@@ -26,7 +26,7 @@ final class HeaderProperties {
                                                             .<JsonNode>set("value", it.raw()))));
         }
         HeaderName name = HeaderName.parseToRead(property);
-        Function<WrittenField, JsonNode> parser =
+        Function<WrittenField, JsonNode> whole =
                 it ->
                         room.take(
                                 switch (name.form()) {
@@ -38,6 +38,8 @@ final class HeaderProperties {
                                     case DATE -> it.date();
                                     case URLS -> it.urls();
                                 });
+        Function<WrittenField, JsonNode> parser =
+                it -> whole.apply(room.isTight() ? it.cutIfHostile() : it);
         Predicate<WrittenField> isNamed = it -> it.name().equalsIgnoreCase(name.field());
         return !name.isAll()
                 ? all ->

@@ -7,7 +7,9 @@ import io.culver.jmap.core.RequestRooms;
 import io.culver.mime.CaseFolding;
 import io.culver.mime.PartText;
 import io.culver.mime.TextUse;
+import io.culver.mime.text.Substrings;
 import io.culver.model.BodyPart;
+import io.culver.model.Normalization;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Span;
 import io.culver.model.email.EmailFilter;
@@ -21,7 +23,6 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -39,15 +40,19 @@ public final class Snippets {
     private static final int READ_OCTETS = 256 << 10;
 
     private static final int READ_PARTS = 4;
+
+    /** The texts of a filter that are marked. */
+    private static final int TEXTS = 16;
+
     private static final String OPEN = "<mark>";
     private static final String CLOSE = "</mark>";
-    private final Optional<Pattern> inSubject;
-    private final Optional<Pattern> inBody;
+    private final Optional<List<String>> inSubject;
+    private final Optional<List<String>> inBody;
 
     public Snippets(EmailFilter filter) {
         List<SearchCriteria.OfText> all = wanted(filter, true).toList();
-        inSubject = pattern(all.stream().filter(Snippets::searchesSubject));
-        inBody = pattern(all.stream().filter(Snippets::searchesBody));
+        inSubject = folded(all.stream().filter(Snippets::searchesSubject));
+        inBody = folded(all.stream().filter(Snippets::searchesBody));
     }
 
     private static boolean searchesSubject(SearchCriteria.OfText criterion) {
@@ -72,27 +77,28 @@ public final class Snippets {
                 : Stream.empty();
     }
 
-    private static Optional<Pattern> pattern(Stream<SearchCriteria.OfText> texts) {
-        return texts.map(it -> CaseFolding.fold(it.text()).strip())
-                .filter(it -> !it.isEmpty())
-                .distinct()
-                .sorted(Comparator.comparingInt(String::length).reversed())
-                .map(it -> Pattern.quote(it.substring(0, Math.min(it.length(), PREVIEW_OCTETS))))
-                .limit(16)
-                .reduce((a, b) -> a + "|" + b)
-                .map(Pattern::compile);
+    /** The longest first; empty if there is none. */
+    private static Optional<List<String>> folded(Stream<SearchCriteria.OfText> criteria) {
+        List<String> texts =
+                criteria.map(it -> CaseFolding.fold(it.text()).strip())
+                        .filter(it -> !it.isEmpty())
+                        .distinct()
+                        .sorted(Comparator.comparingInt(String::length).reversed())
+                        .map(it -> it.substring(0, Math.min(it.length(), PREVIEW_OCTETS)))
+                        .limit(TEXTS)
+                        .toList();
+        return Optional.of(texts).filter(it -> !it.isEmpty());
     }
 
     private static String oneLine(String text) {
-        return Ijson.clean(Normalizer.normalize(text, Normalizer.Form.NFC))
+        return Ijson.clean(Normalization.of(text, Normalizer.Form.NFC))
                 .replaceAll("\\s+", " ")
                 .strip();
     }
 
     public ObjectNode of(ReadEmail email, RequestRooms.Room room) {
-        Optional<String> subject =
-                inSubject.flatMap(pattern -> markedSubject(email, pattern, room));
-        Optional<String> preview = inBody.flatMap(pattern -> firstPreview(email, pattern));
+        Optional<String> subject = inSubject.flatMap(texts -> markedSubject(email, texts, room));
+        Optional<String> preview = inBody.flatMap(texts -> firstPreview(email, texts));
         return Ijson.object()
                 .put("emailId", ObjectIds.of(email.row().orElseThrow().id()))
                 .put("subject", subject.orElse(null))
@@ -100,17 +106,17 @@ public final class Snippets {
     }
 
     private static Optional<String> markedSubject(
-            ReadEmail email, Pattern pattern, RequestRooms.Room room) {
+            ReadEmail email, List<String> texts, RequestRooms.Room room) {
         JsonNode subject =
                 HeaderProperties.of("header:Subject:asText", room)
                         .apply(email.header(email.structure(), room));
         return Optional.ofNullable(subject.textValue())
-                .filter(text -> !marks(text, pattern).isEmpty())
-                .map(text -> marked(text, marks(text, pattern), Integer.MAX_VALUE));
+                .filter(text -> !marks(text, texts).isEmpty())
+                .map(text -> marked(text, marks(text, texts), Integer.MAX_VALUE));
     }
 
     /** Reads no further part once one has a match. */
-    private static Optional<String> firstPreview(ReadEmail email, Pattern pattern) {
+    private static Optional<String> firstPreview(ReadEmail email, List<String> texts) {
         List<BodyPart> invitations =
                 email.lists().attachments().stream()
                         .filter(it -> it.fields().is("text", "calendar"))
@@ -119,7 +125,7 @@ public final class Snippets {
                 .flatMap(List::stream)
                 .distinct()
                 .limit(READ_PARTS)
-                .flatMap(part -> preview(text(email, part), pattern).stream())
+                .flatMap(part -> preview(text(email, part), texts).stream())
                 .findFirst();
     }
 
@@ -135,8 +141,8 @@ public final class Snippets {
         }
     }
 
-    private static Optional<String> preview(String text, Pattern pattern) {
-        BitSet marks = marks(text, pattern);
+    private static Optional<String> preview(String text, List<String> texts) {
+        BitSet marks = marks(text, texts);
         if (marks.isEmpty()) {
             return Optional.empty();
         }
@@ -146,7 +152,7 @@ public final class Snippets {
     }
 
     /** The characters that match once they are folded, as a search compares them. */
-    private static BitSet marks(String text, Pattern pattern) {
+    private static BitSet marks(String text, List<String> texts) {
         var folded = new StringBuilder();
         IntStream.Builder origins = IntStream.builder();
         for (int at = 0;
@@ -164,10 +170,25 @@ public final class Snippets {
         }
         int[] origin = origins.build().toArray();
         var marks = new BitSet();
-        pattern.matcher(folded)
-                .results()
-                .forEach(it -> marks.set(origin[it.start()], origin[it.end() - 1] + 1));
+        byte[] longest = longestMatches(folded.toString(), texts);
+        for (int at = 0; at < longest.length; ) {
+            int length = Byte.toUnsignedInt(longest[at]);
+            if (length > 0) {
+                marks.set(origin[at], origin[at + length - 1] + 1);
+            }
+            at += Math.max(1, length);
+        }
         return marks;
+    }
+
+    /** For each offset, the length of the longest text that begins there, or 0. */
+    private static byte[] longestMatches(String folded, List<String> texts) {
+        byte[] lengths = new byte[folded.length()];
+        for (String text : texts.reversed()) {
+            Substrings.starts(folded, text).stream()
+                    .forEach(at -> lengths[at] = (byte) text.length());
+        }
+        return lengths;
     }
 
     /** The first word that begins in the context of the match, or else the match itself. */

@@ -4,13 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Ijson;
+import io.culver.jmap.core.JmapLimits;
 import io.culver.mime.AddressList;
 import io.culver.mime.Charsets;
 import io.culver.mime.EncodedWords;
 import io.culver.mime.HeaderBlock;
 import io.culver.mime.HeaderField;
+import io.culver.mime.MimeLimits;
 import io.culver.mime.SentDate;
 import io.culver.model.Address;
+import io.culver.model.Normalization;
 import io.culver.model.RawText;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
@@ -62,6 +65,15 @@ record WrittenField(String name, RawText value) {
     /** Decodes octets as UTF-8. Malformed ones become U+FFFD. */
     static String utf8(String octets) {
         return new String(octets.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    }
+
+    /** The beginning of this field, if it is longer than any program writes one. */
+    WrittenField cutIfHostile() {
+        String octets = value.octets();
+        return octets.length() <= MimeLimits.TEXT_OCTETS_MAX
+                ? this
+                : new WrittenField(
+                        name, new RawText(octets.substring(0, JmapLimits.CUT_FIELD_OCTETS)));
     }
 
     /** The form Raw: the value with its folding and its encoded words, but without NULs. */
@@ -211,7 +223,7 @@ record WrittenField(String name, RawText value) {
         }
         text.append(decodedRun(octets.substring(runStart, runEnd)));
         text.append(utf8(octets.substring(runEnd)));
-        return Normalizer.normalize(text, Normalizer.Form.NFC);
+        return Normalization.of(text, Normalizer.Form.NFC);
     }
 
     /** Decodes adjacent encoded words, and drops the control characters that they contain. */
