@@ -1,11 +1,15 @@
 package io.culver.http.netty;
 
 import io.culver.http.api.Problems;
+import io.culver.http.web.HttpLimits;
 import io.culver.http.web.Request;
 import io.culver.http.web.Response;
 import io.culver.http.web.Site;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.model.share.Effort;
+import io.culver.model.share.TransferMemory;
 import io.micronaut.core.io.buffer.ByteArrayBufferFactory;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
@@ -16,6 +20,7 @@ import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,15 +30,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.commons.io.input.ProxyInputStream;
 
 /** One request and its response, between Micronaut and a {@link Site}. */
 final class Exchange {
+    private static final int PIECE = 32 << 10;
+
     private final NettyHttpRequest<?> received;
     private final Channel channel;
     private final HttpConnections.Connection connection;
     private final InputStream body;
+    private Optional<TransferMemory.Lease> upload = Optional.empty();
+    private long uploaded;
 
     /** To be called on the thread of the connection, which owns the body until then. */
     Exchange(NettyHttpRequest<?> received, Channel channel, HttpConnections.Connection connection) {
@@ -45,6 +55,10 @@ final class Exchange {
 
     /** Blocks. */
     HttpResponse<?> answer() {
+        return Effort.of(() -> !channel.isActive()).get(this::answerInTurn);
+    }
+
+    private HttpResponse<?> answerInTurn() {
         connection.working.incrementAndGet();
         try (body) {
             Request request = request();
@@ -60,6 +74,7 @@ final class Exchange {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
+            upload.ifPresent(TransferMemory.Lease::close);
             connection.hasProgress.set(true);
             connection.working.decrementAndGet();
         }
@@ -117,10 +132,72 @@ final class Exchange {
                 HttpResponse.status(HttpStatus.valueOf(response.status()));
         response.headers().forEach(it -> head.header(it.getKey(), it.getValue()));
         return switch (response.body()) {
-            case Response.Whole(var octets) ->
-                    octets.size() == 0 ? head : head.body(octets.toArray());
-            case Response.Streamed streamed -> stream(head, new ResponsePipe(streamed, channel));
+            case Response.Whole(var octets) -> whole(head, octets);
+            case Response.Streamed streamed -> streamed(head, streamed);
         };
+    }
+
+    /**
+     * Netty would copy a large body to memory outside the heap, and keep it there for as long as
+     * the client takes.
+     */
+    private HttpResponse<?> whole(MutableHttpResponse<Object> head, Octets octets) {
+        if (octets.size() <= HttpLimits.DOWNLOAD_OCTETS) {
+            return octets.size() == 0 ? head : head.body(octets.toArray());
+        }
+        Optional<TransferMemory.Lease> lease = lease(octets.size());
+        if (lease.isEmpty()) {
+            disconnect(); // a status would say that nothing was changed
+            return head;
+        }
+        var pieces = new Response.Streamed(out -> writeInPieces(octets.shared(), out), () -> {});
+        return stream(head.contentLength(octets.size()), new ResponsePipe(pieces, channel, lease));
+    }
+
+    private static void writeInPieces(byte[] octets, OutputStream out) {
+        try {
+            for (int at = 0; at < octets.length; at += PIECE) {
+                out.write(octets, at, Math.min(PIECE, octets.length - at));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private HttpResponse<?> streamed(MutableHttpResponse<Object> head, Response.Streamed streamed) {
+        boolean isDownload =
+                !"text/event-stream".equals(head.getHeaders().get("Content-Type"))
+                        || head.getHeaders().contentLength().isPresent();
+        Optional<TransferMemory.Lease> lease =
+                isDownload ? lease(HttpLimits.DOWNLOAD_OCTETS) : Optional.empty();
+        if (isDownload && lease.isEmpty()) {
+            streamed.end().run();
+            throw TransferMemory.refusal();
+        }
+        return stream(head, new ResponsePipe(streamed, channel, lease));
+    }
+
+    private Optional<TransferMemory.Lease> lease(long octets) {
+        return TransferMemory.OF_THIS_PROCESS.take(octets, this::disconnect);
+    }
+
+    private void disconnect() {
+        var _ = channel.close();
+    }
+
+    /** Gives a large body its lease. */
+    private void countUploaded(int count) {
+        if (count < 0) {
+            upload.ifPresent(TransferMemory.Lease::close);
+            return;
+        }
+        uploaded += count;
+        if (upload.isEmpty() && uploaded > HttpLimits.SMALL_JSON_OCTETS) {
+            upload =
+                    Optional.of(
+                            lease(HttpLimits.UPLOAD_OCTETS).orElseThrow(TransferMemory::refusal));
+        }
+        upload.ifPresent(it -> it.count(count));
     }
 
     /** Micronaut drops the header Content-Length of a plain stream. */
@@ -149,6 +226,7 @@ final class Exchange {
         protected void afterRead(int count) {
             connection.hasProgress.set(true);
             connection.working.incrementAndGet();
+            countUploaded(count);
         }
     }
 }

@@ -2,6 +2,8 @@ package io.culver.http.netty;
 
 import io.culver.http.web.Response;
 import io.culver.model.Octets;
+import io.culver.model.share.Effort;
+import io.culver.model.share.TransferMemory;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import java.io.IOException;
@@ -10,6 +12,7 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
@@ -20,12 +23,17 @@ final class ResponsePipe extends InputStream {
     private final BlockingQueue<Octets> pieces = new ArrayBlockingQueue<>(2);
     private final Response.Streamed body;
     private final Channel channel;
+    private final Optional<TransferMemory.Lease> lease;
     private final ChannelFutureListener onClose = _ -> close();
-    private final Thread writer = Thread.ofVirtual().unstarted(this::write);
+    private final Thread writer = Thread.ofVirtual().unstarted(Effort.continued(this::write));
     private ByteBuffer piece = ByteBuffer.allocate(0);
     private volatile boolean isOver;
 
-    ResponsePipe(Response.Streamed body, Channel channel) {
+    /**
+     * @param lease ends with the writer
+     */
+    ResponsePipe(Response.Streamed body, Channel channel, Optional<TransferMemory.Lease> lease) {
+        this.lease = lease;
         this.body = body;
         this.channel = channel;
         writer.start();
@@ -60,6 +68,7 @@ final class ResponsePipe extends InputStream {
                 var _ = channel.close(); // so the client knows that the body is incomplete
             }
         } finally {
+            lease.ifPresent(TransferMemory.Lease::close);
             body.end().run();
         }
     }
@@ -67,6 +76,7 @@ final class ResponsePipe extends InputStream {
     private void put(Octets octets) throws IOException {
         try {
             pieces.put(octets);
+            lease.ifPresent(it -> it.count(octets.size()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the client has gone");

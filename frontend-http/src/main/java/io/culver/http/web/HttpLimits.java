@@ -36,5 +36,14 @@ public final class HttpLimits {
      */
     public static final Duration PATIENCE = Duration.ofSeconds(75);
 
+    /**
+     * What a download to a slow client holds. A larger response that is in memory counts with its
+     * size.
+     */
+    public static final int DOWNLOAD_OCTETS = 160 * 1024;
+
+    /** What an upload holds on its way to a mailbox node. */
+    public static final int UPLOAD_OCTETS = 320 * 1024;
+
     private HttpLimits() {}
 }

@@ -7,6 +7,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,8 @@ class ResponsePipeTest {
     void aBodyThatTheServerDropsLeavesTheConnectionOpen() throws InterruptedException {
         new ResponsePipe(
                         new Response.Streamed(ResponsePipeTest::writeWithoutEnd, ended::countDown),
-                        channel)
+                        channel,
+                        Optional.empty())
                 .close();
         ended.await();
 
