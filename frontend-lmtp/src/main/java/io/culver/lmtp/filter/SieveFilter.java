@@ -28,19 +28,32 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Filters mail by Sieve scripts. A script can take a core for a second, which would block a carrier
  * of virtual threads. So scripts run on platform threads, fewer than there are cores.
  */
 public final class SieveFilter implements AutoCloseable {
+    /** So many that two accounts rarely have the same. */
+    private static final int TURNS = 1024;
+
     private final FilterConfig config;
     private final MailStore store;
     private final Outbox outbox;
     private final Clock clock;
     private final RecentReplies replies = new RecentReplies();
     private final ExecutorService ownThreads = threads("sieve-");
+
+    /**
+     * Each account has one script at a time in a pool, so that a costly one delays the others by
+     * one run at most.
+     */
+    private final List<Lock> turns =
+            Stream.<Lock>generate(() -> new ReentrantLock(true)).limit(TURNS).toList();
 
     /** For users without a script: their mail does not wait for the scripts of others. */
     private final ExecutorService globalThreads = threads("sieve-global-");
@@ -157,11 +170,18 @@ public final class SieveFilter implements AutoCloseable {
             var actions =
                     new RecipientActions(
                             mail, message, store, relay, outbox, config.redirectSender());
-            Outcome outcome =
-                    run(
-                            threads,
-                            () -> scripts.run(delivery, recipient, now()),
-                            fault -> kept(account, fault));
+            Lock turn = turns.get(Math.floorMod(mail.recipient().account().hashCode(), TURNS));
+            Outcome outcome;
+            turn.lock();
+            try {
+                outcome =
+                        run(
+                                threads,
+                                () -> scripts.run(delivery, recipient, now()),
+                                fault -> kept(account, fault));
+            } finally {
+                turn.unlock();
+            }
             FilterResult result =
                     new FilteredDelivery(recipient, delivery, outcome, id, actions, replies, clock)
                             .deliver();

@@ -41,6 +41,9 @@ public final class SearchLimits {
     /** How long before its caller's deadline a query ends, so that the reason arrives in time. */
     public static final Duration QUERY_MARGIN = Duration.ofSeconds(3);
 
+    /** After this time, a query lets others go first before its next criterion. */
+    public static final Duration QUERY_TURN = Duration.ofMillis(20);
+
     /** Tasks that wait for a Lucene thread: a few seconds of work. */
     public static final int WAITING_TASKS = 1_024;
 

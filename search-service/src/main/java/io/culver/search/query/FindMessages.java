@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.store.AlreadyClosedException;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
@@ -135,7 +136,21 @@ public final class FindMessages {
         return renewal.test(account, caller) ? search(account, queries, minSeq, caller) : found;
     }
 
+    /**
+     * Many criteria take several turns at the threads, so that the queries of others come in
+     * between.
+     */
     private Optional<Found> search(
+            AccountId account, List<TextQuery> queries, ModSeq minSeq, Cancellation caller) {
+        Optional<Found> found = searchSome(account, queries, minSeq, caller);
+        while (found.isPresent() && found.get().answers.size() < queries.size()) {
+            List<TextQuery> rest = queries.subList(found.get().answers.size(), queries.size());
+            found = searchSome(account, rest, minSeq, caller).map(found.get()::plus);
+        }
+        return found;
+    }
+
+    private Optional<Found> searchSome(
             AccountId account, List<TextQuery> queries, ModSeq minSeq, Cancellation caller) {
         try {
             return caller.await(threads.submit(() -> searchNow(account, queries, minSeq, caller)));
@@ -145,8 +160,8 @@ public final class FindMessages {
     }
 
     /**
-     * Absent if the index is missing, behind, being rebuilt or damaged, or was not compared with
-     * the log since the start.
+     * Answers the first queries, as many as one turn allows. Absent if the index is missing,
+     * behind, being rebuilt or damaged, or was not compared with the log since the start.
      */
     private Optional<Found> searchNow(
             AccountId account, List<TextQuery> queries, ModSeq minSeq, Cancellation caller)
@@ -166,8 +181,12 @@ public final class FindMessages {
             }
             try {
                 List<Ranking> answers = new ArrayList<>();
+                long end = System.nanoTime() + SearchLimits.QUERY_TURN.toNanos();
                 for (TextQuery query : queries) {
                     answers.add(query.run(lease.index(), newest, threads, caller));
+                    if (System.nanoTime() - end > 0) {
+                        break;
+                    }
                 }
                 return Optional.of(new Found(answers, seq));
             } catch (AlreadyClosedException _) {
@@ -199,6 +218,13 @@ public final class FindMessages {
         static Found nothing(int criteria) {
             Ranking none = Ranking.unscored(new Roaring64NavigableMap());
             return new Found(Collections.nCopies(criteria, none), ModSeq.ZERO);
+        }
+
+        /** This result, and that for further criteria. */
+        Found plus(Found later) {
+            return new Found(
+                    Stream.concat(answers.stream(), later.answers.stream()).toList(),
+                    later.indexedSeq.isAfter(indexedSeq) ? indexedSeq : later.indexedSeq);
         }
 
         /** The matching messages, for each criterion. */
