@@ -17,7 +17,10 @@ class FuzzSeedsTest {
         MODIFIED_UTF7("modified-utf7"),
         MESSAGE_SETS("message-sets"),
         STRUCTURE("structure"),
-        ENCODED_WORDS("encoded-words");
+        ENCODED_WORDS("encoded-words"),
+        FIELDS("fields"),
+        TEXTS("texts"),
+        DECODING("decoding");
 
         private final String folder;
 
@@ -33,6 +36,9 @@ class FuzzSeedsTest {
                 case MESSAGE_SETS -> MessageSetFuzz.fuzzerTestOneInput(octets);
                 case STRUCTURE -> StructureFuzz.fuzzerTestOneInput(octets);
                 case ENCODED_WORDS -> EncodedWordsFuzz.fuzzerTestOneInput(octets);
+                case FIELDS -> FieldsFuzz.fuzzerTestOneInput(octets);
+                case TEXTS -> TextsFuzz.fuzzerTestOneInput(octets);
+                case DECODING -> DecodingFuzz.fuzzerTestOneInput(octets);
             }
         }
     }

@@ -50,6 +50,11 @@ public final class FramingFuzz {
             inputs.add(input);
         }
         channel.finishAndReleaseAll();
+        // A line that ends the connection may have been rejected for another fault before all of it
+        // had arrived.
+        if (inputs.size() > 1 && inputs.getLast() instanceof Input.Rejected last && last.isLast()) {
+            inputs.removeIf(it -> it instanceof Input.Rejected earlier && !earlier.isLast());
+        }
         return inputs;
     }
 }

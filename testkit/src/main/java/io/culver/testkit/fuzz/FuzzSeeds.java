@@ -19,6 +19,9 @@ public final class FuzzSeeds {
     private static final Path SEEDS = Path.of("src/test/fuzz");
     private static final long SEED = 20_261_123;
 
+    /** Of the mutations, for {@link SlowInputs}. */
+    private static final int STRETCHED_ONE_IN = 30;
+
     private FuzzSeeds() {}
 
     /**
@@ -38,7 +41,11 @@ public final class FuzzSeeds {
             byte[] seed = Files.readAllBytes(file);
             run(target, seed, file);
             for (int i = 0; i < mutations; i++) {
-                run(target, mutated(seed, random), file);
+                byte[] input = mutated(seed, random);
+                run(target, input, file);
+                if (i % STRETCHED_ONE_IN == 0) {
+                    run(it -> SlowInputs.check(it, target), input, file);
+                }
             }
         }
     }

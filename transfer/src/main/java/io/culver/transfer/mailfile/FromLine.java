@@ -62,6 +62,9 @@ record FromLine(String sender, Optional<InternalDate> date) {
     /** Also as Mailman hides it, {@code ann at example.org}, and with a quoted local part. */
     private static final Pattern ADDRESS = Pattern.compile("(?:\\S+|\".*\")(?:@| at )\\S+");
 
+    /** No address is longer, and the pattern takes quadratic time. */
+    private static final int LONGEST_SENDER = 1_000;
+
     /** What programs write that do not know the sender. */
     private static final Set<String> PLACEHOLDERS =
             Set.of("", "-", "???@???", "mailer-daemon", "nobody", "<>");
@@ -159,7 +162,7 @@ record FromLine(String sender, Optional<InternalDate> date) {
     }
 
     boolean hasAddress() {
-        return ADDRESS.matcher(sender).matches();
+        return sender.length() <= LONGEST_SENDER && ADDRESS.matcher(sender).matches();
     }
 
     /** Whether an address or a placeholder follows "From", whatever comes after it. */

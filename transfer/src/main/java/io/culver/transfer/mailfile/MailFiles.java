@@ -34,7 +34,8 @@ final class MailFiles implements MailSource {
             this.survey = new Survey(tree, isOneFile ? Optional.of(name) : Optional.empty());
             this.size = new DataSize(tree.octets());
             String archive =
-                    name.replaceFirst("(?i)(\\.(zip|tar|tgz|tbz2?|txz|gz|bz2|xz|zst|lz4))+$", "");
+                    name.replaceFirst(
+                            "(?i)(\\.(zip|tar|tgz|tbz2?|txz|gz|bz2|xz|zst|lz4)){1,4}$", "");
             this.plan =
                     new FolderPlan(
                             survey, tree.isArchive() ? Optional.of(archive) : Optional.empty());

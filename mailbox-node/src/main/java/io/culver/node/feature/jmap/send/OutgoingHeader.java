@@ -29,7 +29,6 @@ final class OutgoingHeader {
 
     private static final Pattern END = Pattern.compile("(?<=\\n)\\r?\\n");
     private static final Pattern FIELD = Pattern.compile("[!-9;-~]++:[^\\r\\x00]*+");
-    private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"");
 
     /** With LF as their line ends. */
     private final List<String> fields;
@@ -96,11 +95,7 @@ final class OutgoingHeader {
     List<String> senders() {
         List<String> all = new ArrayList<>();
         for (String name : List.of("From", "Sender", "Resent-From", "Resent-Sender")) {
-            long signs =
-                    values(name).stream()
-                            .flatMapToInt(it -> QUOTED.matcher(it).replaceAll("").chars())
-                            .filter(it -> it == '@')
-                            .count();
+            long signs = values(name).stream().mapToLong(OutgoingHeader::unquotedSigns).sum();
             if (signs > addresses(name).size()) {
                 throw invalid(
                         "header:" + name,
@@ -112,6 +107,27 @@ final class OutgoingHeader {
             throw invalid("from", "The email names more than " + SENDERS + " authors and senders");
         }
         return all.stream().distinct().toList();
+    }
+
+    /**
+     * Counts the @ outside of quoted strings. A quotation mark that is never closed quotes nothing.
+     */
+    private static long unquotedSigns(String value) {
+        long signs = 0;
+        long inQuotes = -1;
+        for (int at = 0; at < value.length(); at++) {
+            char next = value.charAt(at);
+            if (next == '"') {
+                inQuotes = inQuotes < 0 ? 0 : -1;
+            } else if (next == '@' && inQuotes < 0) {
+                signs++;
+            } else if (next == '@') {
+                inQuotes++;
+            } else if (next == '\\' && inQuotes >= 0) {
+                at++;
+            }
+        }
+        return signs + Math.max(0, inQuotes);
     }
 
     List<String> recipients() {

@@ -1,0 +1,15 @@
+package io.culver.standalone.http;
+
+import io.culver.testkit.fuzz.FuzzSeeds;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** Runs the targets on their seeds and on mutations of them. */
+class FuzzSeedsTest {
+    private static final int MUTATIONS = 300;
+
+    @Test
+    void showsAnyMessage() throws IOException {
+        FuzzSeeds.run("email", MUTATIONS, EmailPropertiesFuzz::fuzzerTestOneInput);
+    }
+}
