@@ -25,7 +25,12 @@ class ScaleIT {
     void memoryIsACacheAndCostFollowsWork() throws InterruptedException {
         var options =
                 ScaleOptions.parse(
-                        List.of("--quick", "--nodes", "2", "--only", "memory,delivery,idle"));
+                        List.of(
+                                "--quick",
+                                "--nodes",
+                                "2",
+                                "--only",
+                                "memory,delivery,idle,slow-clients"));
         Queue<Findings> cases = new ConcurrentLinkedQueue<>();
         Path home = Path.of("..").toAbsolutePath().normalize();
 
@@ -33,7 +38,7 @@ class ScaleIT {
                 .run(cases::add);
 
         cases.forEach(it -> System.out.println(it.scaleCase() + "\n" + it.table()));
-        assertEquals(3, cases.size());
+        assertEquals(4, cases.size());
         for (Findings findings : cases) {
             assertTrue(findings.isJudged() && findings.isMet(), findings.table());
         }

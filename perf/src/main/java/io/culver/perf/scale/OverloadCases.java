@@ -1,27 +1,25 @@
 package io.culver.perf.scale;
 
 import io.culver.perf.day.Command;
-import io.culver.perf.day.Day;
 import io.culver.perf.day.Figures;
 import io.culver.perf.day.Inboxes;
 import io.culver.perf.day.Login;
-import io.culver.perf.day.Mix;
 import io.culver.perf.day.People;
+import io.culver.perf.server.ClusterNode;
 import io.culver.perf.server.CulverCluster;
+import io.culver.perf.server.FreePort;
 import io.culver.perf.server.ProcessorCap;
+import io.culver.testkit.imap.ImapClient;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /** More is requested than a mailbox node can serve. */
 final class OverloadCases {
     private static final int PROGRAMS_OF_ACCOUNT = 4;
-    private static final int GREEDY_CONNECTIONS = 50;
-    private static final Mix GREED =
-            new Mix(Map.of(Command.SEARCH, 1, Command.SORT, 1, Command.DOWNLOAD, 1));
 
-    /** More than the connections can send, so that each is always busy. */
-    private static final int GREEDY_RATE = 2_000;
+    private static final int NOOP_MILLIS = 100;
 
     private OverloadCases() {}
 
@@ -68,30 +66,61 @@ final class OverloadCases {
 
     static void greedy(Trial trial) throws Exception {
         CulverCluster cluster = trial.cluster(new CulverCluster.Size(1, 1, 2, 1));
+        InetSocketAddress jmap = FreePort.next();
+        cluster.frontEnds().getFirst().set("jmap.enabled", true);
+        cluster.frontEnds().getFirst().set("jmap.port", jmap.getPort());
+        // As with the chart. The serial collector's pauses in a small heap would be measured
+        // instead.
+        for (ClusterNode it :
+                Stream.concat(cluster.frontEnds().stream(), cluster.mailboxes().stream())
+                        .toList()) {
+            it.setHeap(1024);
+            it.setJavaOptions(
+                    Trial.isLargeMachine()
+                            ? ""
+                            : "-XX:TieredStopAtLevel=1 -XX:+UseG1GC -XX:MaxGCPauseMillis=30 -Xms1024m -XX:+AlwaysPreTouch -XX:MetaspaceSize=256m");
+        }
         cluster.start();
-        List<Login> one = List.of(new Login("greedy@example.org", Accounts.PASSWORD));
-        Accounts.add(cluster, List.of(one.getFirst().name()));
-        Inboxes.fill(TrialLoad.servers(cluster), one, trial.size(10_000, 1_000), _ -> {});
+        List<Login> two =
+                Stream.of("greedy", "costly")
+                        .map(it -> new Login(it + "@example.org", Accounts.PASSWORD))
+                        .toList();
+        Accounts.add(cluster, two.stream().map(Login::name).toList());
+        List<CostlyUser> users =
+                two.stream().map(it -> trial.own(new CostlyUser(it.name()))).toList();
+        users.forEach(it -> it.prepare(cluster.imap().getFirst()));
+        Inboxes.fill(TrialLoad.servers(cluster), two, trial.size(10_000, 1_000), _ -> {});
+        trial.step("indexing");
+        for (Login it : two) {
+            try (ImapClient client = Accounts.selecting(it.name(), cluster.imap().getFirst())) {
+                trial.await(
+                        "its mail is indexed",
+                        () -> client.command("SEARCH FUZZY TEXT harbour").isOk());
+            }
+        }
         TrialLoad others = TrialLoad.connect(trial, cluster, trial.accounts(100, 20));
-        Day greedy =
-                trial.own(
-                        Day.start(
-                                TrialLoad.servers(cluster),
-                                new People(one, 1, GREEDY_CONNECTIONS, 0)));
-        greedy.awaitConnected(Duration.ofMinutes(1));
         Figures usual = others.usual(trial.size(100, 40));
 
-        others.mark("one account begins");
-        greedy.patience(Duration.ofSeconds(1));
-        greedy.pace(GREED, GREEDY_RATE);
-        Figures during = others.measure("beside the greedy account", trial.seconds(30, 10));
+        others.mark("two accounts begin");
+        for (CostlyUser it : users) {
+            it.start(cluster.imap(), jmap);
+        }
+        Figures first = others.measure("they all begin at once", Duration.ofSeconds(5));
+        Figures later = others.measure("beside the greedy accounts", trial.seconds(25, 5));
+        Figures during = first.beside(later);
+
         Findings findings = trial.findings();
-        findings.atLeast("its served commands", (double) greedy.figures().all().count(), 1);
-        greedy.close();
+        findings.atLeast(
+                "their answered requests",
+                (double) users.stream().mapToLong(CostlyUser::answered).sum(),
+                1);
+        users.forEach(CostlyUser::close);
         others.judgeFailures("the others: refused or unanswered", during);
-        double p99 = usual.all().percentile(99);
-        findings.note("the others' usual p99, ms", p99);
-        findings.timeAtMost("the others' p99, ms", during.all().percentile(99), 2 * p99);
+        findings.note("the others' usual p99, ms", usual.all().percentile(99));
+        findings.note("the others' p99, ms", during.all().percentile(99));
+        findings.timeAtMost(
+                "the others' NOOP: p99, ms", during.of(Command.NOOP).percentile(99), NOOP_MILLIS);
+        findings.note("the same without the first 5 s", later.of(Command.NOOP).percentile(99));
         others.finish();
     }
 }

@@ -47,9 +47,13 @@ public enum ScaleCase {
     DRAIN("a front end drains", Kind.TIMES, ChangeCases::drain),
     OVERLOAD("three times the load that a node can serve", Kind.TIMES, OverloadCases::overload),
     GREEDY(
-            "one account searches, sorts and downloads on 50 connections",
+            "two accounts send costly requests on all their connections",
             Kind.TIMES,
             OverloadCases::greedy),
+    SLOW_CLIENTS(
+            "3,000 clients download slowly; then 1,000 upload slowly",
+            Kind.TIMES,
+            SlowClientsCase::run),
     RING(
             "a Cassandra node joins, one is replaced, a repair runs, during a storm",
             Kind.LONG_TIMES,
