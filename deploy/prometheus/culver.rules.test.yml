@@ -414,3 +414,26 @@ tests:
             exp_annotations:
               summary: "A clock differs from the others: search s:7145"
               runbook: docs/operating/repair.md#culver-is-slow
+
+  - name: transfers fill their budget, or the memory outside the heap
+    interval: 1m
+    input_series:
+      - {series: 'culver_transfer_memory_bytes{instance="a"}', values: '95x10'}
+      - {series: 'culver_transfer_memory_limit_bytes{instance="a"}', values: '100x10'}
+      - {series: 'culver_transfer_memory_bytes{instance="b"}', values: '80x10'}
+      - {series: 'culver_transfer_memory_limit_bytes{instance="b"}', values: '100x10'}
+      - {series: 'jvm_buffer_memory_used_bytes{instance="c", id="direct"}', values: '95x10'}
+      - {series: 'jvm_memory_max_bytes{instance="c", area="heap"}', values: '100x10'}
+    alert_rule_test:
+      - {alertname: CulverTransfersFull, eval_time: 4m, exp_alerts: []}
+      - alertname: CulverTransfersFull
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "Downloads and uploads fill the memory of a"
+              runbook: docs/operating/repair.md#too-many-transfers
+          - exp_labels: {severity: warning, instance: c}
+            exp_annotations:
+              summary: "Downloads and uploads fill the memory of c"
+              runbook: docs/operating/repair.md#too-many-transfers

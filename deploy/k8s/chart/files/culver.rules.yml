@@ -267,6 +267,15 @@ groups:
         annotations:
           summary: "The heap of {{ $labels.instance }} is 90 % full"
           runbook: docs/operating/repair.md#full-heap
+      - alert: CulverTransfersFull
+        expr: >-
+          sum by (instance) (culver_transfer_memory_bytes) > 0.9 * sum by (instance) (culver_transfer_memory_limit_bytes)
+          or sum by (instance) (jvm_buffer_memory_used_bytes{id="direct"}) > 0.9 * sum by (instance) (jvm_memory_max_bytes{area="heap"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Downloads and uploads fill the memory of {{ $labels.instance }}"
+          runbook: docs/operating/repair.md#too-many-transfers
       - alert: CulverAccountsDoNotFit
         expr: >-
           60 * rate(culver_owner_evictions_total[5m]) > culver_owner_accounts
