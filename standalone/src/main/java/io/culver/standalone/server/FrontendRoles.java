@@ -6,6 +6,7 @@ import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.netty.Certificates;
 import io.culver.lmtp.LmtpConfig;
 import io.culver.lmtp.LmtpFrontend;
+import io.culver.lmtp.relay.Relay;
 import io.culver.model.OpId;
 import io.culver.proto.routing.Nodes;
 import io.culver.sieve.SieveLanguage;
@@ -103,10 +104,7 @@ final class FrontendRoles {
                                         config,
                                         transport,
                                         mailbox,
-                                        LmtpConfigs.relay(
-                                                settings.lmtp(),
-                                                process.clock(),
-                                                process.slowCalls()),
+                                        relay(),
                                         this::opId,
                                         process.clock(),
                                         process.meters())));
@@ -145,5 +143,9 @@ final class FrontendRoles {
 
     Optional<LmtpFrontend> lmtp() {
         return lmtp;
+    }
+
+    private Relay relay() {
+        return LmtpConfigs.relay(settings.lmtp(), process.clock(), process.slowCalls());
     }
 }

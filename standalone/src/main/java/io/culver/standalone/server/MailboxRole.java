@@ -147,13 +147,7 @@ final class MailboxRole {
                                 open(
                                         new SearchServiceClient(search),
                                         Peers.NONE,
-                                        new Surroundings(
-                                                process.data(),
-                                                own,
-                                                search,
-                                                Optional.empty(),
-                                                Sensors.ofOneProcess(
-                                                        process.slowCalls()::servers))));
+                                        alone(own, search)));
         MailboxNode node = started.node();
         new SitePort(process).listen(node);
         local.start(
@@ -161,6 +155,15 @@ final class MailboxRole {
                 EnumSet.complementOf(EnumSet.of(MethodType.BIDI_STREAMING)),
                 node.core().threads());
         start(started, Optional::empty);
+    }
+
+    private Surroundings alone(Supplier<Channel> own, Nodes search) {
+        return new Surroundings(
+                process.data(),
+                own,
+                search,
+                Optional.empty(),
+                Sensors.ofOneProcess(process.slowCalls()::servers));
     }
 
     private MailboxNode open(SearchServiceClient search, Peers peers, Surroundings surroundings) {

@@ -99,11 +99,7 @@ public record ClusterTopic(
                         core.mail().store().layout(),
                         () -> objects.map(ObjectCommands::slow).orElse(List.of()),
                         core.accounts()::hasLdapFailed,
-                        () ->
-                                Stream.concat(
-                                                core.accounts().slowServers().stream(),
-                                                slowWebhooks.get().stream())
-                                        .toList());
+                        () -> slowServers(core, slowWebhooks.get()));
         var check =
                 new HealthCheck(
                         symptoms,
@@ -113,5 +109,9 @@ public record ClusterTopic(
                         clock);
         check.register(core.node().meters());
         return check;
+    }
+
+    private static List<String> slowServers(MailboxService core, List<String> webhooks) {
+        return Stream.concat(core.accounts().slowServers().stream(), webhooks.stream()).toList();
     }
 }
