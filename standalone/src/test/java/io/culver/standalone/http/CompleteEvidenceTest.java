@@ -164,4 +164,23 @@ class CompleteEvidenceTest extends JmapFixture {
         assertTrue(export("text").contains("Divorce"));
         assertFalse(export("text", "invoice").contains("Divorce"));
     }
+
+    @Test
+    void saysWhoAnErasedAccountWas() throws IOException {
+        api.call(root, "account person", "account", ada.name(), "person", "Ada Example").ok();
+        api.call(root, "account alias", "account", ada.name(), "alias", "sales-" + ada.name()).ok();
+        api.call(root, "account delete", "account", ada.name(), "now", true).ok();
+        assertTrue(export("text").matches("(?s).*sales-" + ada.name() + "[^\\r]*Ada Example.*"));
+    }
+
+    @Test
+    void isIncompleteIfAnAliasHasMoved() throws IOException {
+        String alias = "sales-" + ada.name();
+        api.call(root, "account alias", "account", ada.name(), "alias", alias).ok();
+        api.call(root, "account alias", "account", ada.name(), "alias", alias, "remove", true).ok();
+        assertFalse(export("text").contains("INCOMPLETE"));
+        api.call(root, "account alias", "account", JmapUser.add(api, root).name(), "alias", alias)
+                .ok();
+        assertTrue(export("text").contains("INCOMPLETE"));
+    }
 }

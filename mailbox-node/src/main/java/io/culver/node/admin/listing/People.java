@@ -43,7 +43,12 @@ public record People(Registry registry, HostedDomains domains) implements Direct
     public record Person(String name) {}
 
     public Optional<String> nameOf(AccountId account) {
-        return table(account).findIfSound(account.toString()).map(Person::name);
+        return nameIn(registry, account);
+    }
+
+    /** For those who only read. */
+    public static Optional<String> nameIn(Registry registry, AccountId account) {
+        return table(registry, account).findIfSound(account.toString()).map(Person::name);
     }
 
     void setName(DirectoryEntry entry, Optional<String> name) {
@@ -163,6 +168,10 @@ public record People(Registry registry, HostedDomains domains) implements Direct
     }
 
     private Table<Person> table(AccountId account) {
+        return table(registry, account);
+    }
+
+    private static Table<Person> table(Registry registry, AccountId account) {
         return new Table<>(registry, ListingSections.PERSON.of(account), Person.class);
     }
 }

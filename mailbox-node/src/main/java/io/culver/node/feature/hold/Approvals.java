@@ -135,6 +135,14 @@ public record Approvals(
 
     /** Other officers cannot withdraw it, or one of them could prevent each export. */
     HoldRequest withdraw(Matter matter, long number, Caller caller) {
+        Optional<HoldRequest> begun =
+                stored(matter)
+                        .filter(it -> it.number() == number && it.withdrawer().isPresent())
+                        .findAny();
+        if (begun.isPresent()) {
+            finishWithdrawal(matter, begun.get());
+            return begun.get();
+        }
         HoldRequest request = requireOpen(matter, number);
         Person officer = callers.personOf(caller);
         if (request.state() != State.WAITING
@@ -148,10 +156,28 @@ public record Approvals(
             throw cannot("the work of request " + number + " has begun");
         }
         // First, as the record must not call a request withdrawn that can still be used.
-        replace(matter, request, Optional.empty());
-        store.actions(matter)
-                .add(action(Kind.WITHDRAWN, request, officer.name(), Optional.empty()));
+        HoldRequest withdrawn = request.withdrawnBy(officer.name());
+        replace(matter, request, Optional.of(withdrawn));
+        finishWithdrawal(matter, withdrawn);
         return request;
+    }
+
+    /** Records those that were interrupted. */
+    void finishWithdrawals(Matter matter) {
+        stored(matter)
+                .filter(it -> it.withdrawer().isPresent())
+                .forEach(it -> finishWithdrawal(matter, it));
+    }
+
+    private void finishWithdrawal(Matter matter, HoldRequest request) {
+        store.actions(matter)
+                .add(
+                        action(
+                                Kind.WITHDRAWN,
+                                request,
+                                request.withdrawer().orElseThrow(),
+                                Optional.empty()));
+        store.requests(matter).delete(request.key());
     }
 
     private HoldRequest requireOpen(Matter matter, long number) {
@@ -178,6 +204,7 @@ public record Approvals(
     }
 
     private void delete(Matter matter, Predicate<HoldRequest> condition) {
+        finishWithdrawals(matter);
         stored(matter).filter(condition).forEach(it -> store.requests(matter).delete(it.key()));
     }
 

@@ -2,9 +2,11 @@ package io.culver.node.feature.hold;
 
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.node.feature.hold.store.Hold;
+import io.culver.node.feature.hold.store.HoldStore;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -32,8 +34,9 @@ public record Custodian(AccountId id, LoginName login, Optional<Hold> hold) {
      * The other accounts that have a name of this one now. An order names an address, so officers
      * must decide about them.
      */
-    public List<AccountId> successors(AccountDirectory directory) {
+    public List<AccountId> successors(AccountDirectory directory, Registry registry) {
         Set<LoginName> names = new HashSet<>(List.of(login, firstLogin()));
+        recorded(registry).ifPresent(it -> names.addAll(it.names()));
         directory.findDeletion(id).ifPresent(it -> names.addAll(it.entry().names()));
         return names.stream()
                 .flatMap(it -> directory.findQuickly(it).stream())
@@ -41,5 +44,10 @@ public record Custodian(AccountId id, LoginName login, Optional<Hold> hold) {
                 .filter(it -> !it.equals(id))
                 .distinct()
                 .toList();
+    }
+
+    /** Who the account was during the hold. */
+    public Optional<HoldStore.Member> recorded(Registry registry) {
+        return hold.flatMap(it -> HoldStore.member(registry, it, id));
     }
 }

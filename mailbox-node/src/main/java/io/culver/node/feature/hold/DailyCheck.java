@@ -16,9 +16,17 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Visits each account under hold: lists it in its matters, and measures what they keep. */
+/**
+ * Visits each account under hold: lists it in its matters, completes their records, and measures
+ * what they keep.
+ */
 record DailyCheck(
-        HoldStore store, AccountStates states, AccountOwners owners, AccountDirectory directory) {
+        HoldStore store,
+        AccountStates states,
+        AccountOwners owners,
+        AccountDirectory directory,
+        AccountChanges changes,
+        Approvals approvals) {
     private static final Logger log = LoggerFactory.getLogger(DailyCheck.class);
 
     /** Returns the number of accounts that are too large. */
@@ -42,6 +50,9 @@ record DailyCheck(
         // A crash or a forced promotion can leave a hold that no matter lists, and that nobody
         // could release.
         holds.forEach(it -> store.index(account, it));
+        for (Hold hold : holds) {
+            store.matters().of(hold).ifPresent(it -> complete(it, account));
+        }
         List<Hold> oversized = oversized(account, holds);
         for (Hold hold : holds) {
             store.matters().of(hold).ifPresent(it -> mark(it, account, oversized.contains(hold)));
@@ -49,8 +60,13 @@ record DailyCheck(
         return !oversized.isEmpty();
     }
 
+    private void complete(Matter matter, AccountId account) {
+        changes.compare(matter, account);
+        approvals.finishWithdrawals(matter);
+    }
+
     private void mark(Matter matter, AccountId account, boolean isOversized) {
-        store.changeMember(matter, account, it -> new HoldStore.Member(it.login(), isOversized));
+        store.changeMember(matter, account, it -> it.sized(isOversized));
     }
 
     /** Each hold counts from its own beginning, so that it reveals no earlier one. */
@@ -89,7 +105,7 @@ record DailyCheck(
     private boolean isReaddressed(AccountId account, Hold hold) {
         return hold.released().isEmpty()
                 && new Custodian(account, hold.login(), Optional.of(hold))
-                        .successors(directory).stream()
+                        .successors(directory, store.registry()).stream()
                                 .anyMatch(it -> !isHeldFor(hold.matter(), it));
     }
 

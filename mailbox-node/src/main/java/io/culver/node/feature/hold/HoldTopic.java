@@ -87,24 +87,25 @@ public final class HoldTopic implements Topic {
                 new NamedAccounts(
                         directory, core.accounts().forms(), core.accounts().accounts(), matters);
         states = new AccountStates(store, logs, directory, deletions, access.access());
+        var changes = new AccountChanges(store, logs, directory);
         placing =
                 new Placing(
                         store,
                         matters,
                         states,
+                        changes,
                         core.mail().owners().retention(),
                         core.node().random());
         Supplier<String> era = () -> neighbours.sites().term() + " " + core.copy().era();
         approvals = new Approvals(store, matters, access.callers(), access.access(), era, fourEyes);
         releases = new Releases(store, neighbours.files(), core.copy());
-        check = new DailyCheck(store, states, core.mail().owners(), directory);
+        check = new DailyCheck(store, states, core.mail().owners(), directory, changes, approvals);
         peers = core.node().peers();
         Gauge.builder("culver_holds_readdressed", readdressed, AtomicInteger::get)
                 .register(core.node().meters());
         Gauge.builder("culver_holds_oversized", oversized, AtomicInteger::get)
                 .register(core.node().meters());
 
-        var changes = new AccountChanges(store, logs);
         deletions.add(changes);
         core.accounts().accounts().names().onLoss(changes::renamed);
         access.dismissals().beforeTakingAway(store.matters()::takeFrom);

@@ -30,6 +30,7 @@ record Placing(
         HoldStore store,
         VisibleMatters matters,
         AccountStates states,
+        AccountChanges changes,
         AccountRetention retention,
         RandomGenerator random) {
     /** Refuses before it writes anything. Can be repeated after a failure. */
@@ -59,6 +60,7 @@ record Placing(
         record(matter, MatterAction.Kind.RELEASE_CANCELLED, cancelled, officer);
         accounts.forEach((id, login) -> {
             var _ = store.list(matter, id, login);
+            changes.placed(matter, id);
         });
         // A round may have deleted the matter while it had no accounts.
         if (!store.matters().open(matter).id().equals(matter.id())) {

@@ -1,14 +1,19 @@
 package io.culver.node.feature.hold.evidence;
 
+import io.culver.accounts.store.Deletion;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.PastLogins;
+import io.culver.node.admin.listing.People;
 import io.culver.node.feature.hold.Custodian;
 import io.culver.node.feature.hold.store.Hold;
+import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.feature.past.UndeliveredMail;
 import io.culver.node.frame.api.PrivateText;
 import io.culver.node.frame.audit.TrailRows;
@@ -17,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -34,7 +40,8 @@ record AccountScan(
         if (custodian.hold().filter(Hold::late).isPresent()) {
             addGap(Gap.Reason.LATE);
         }
-        if (custodian.successors(sources.directory()).stream().anyMatch(this::isLeftOut)) {
+        if (custodian.successors(sources.directory(), sources.registry()).stream()
+                .anyMatch(this::isLeftOut)) {
             addGap(Gap.Reason.READDRESSED);
         }
         if (order.isForked(custodian)) {
@@ -47,7 +54,32 @@ record AccountScan(
                 custodian,
                 head.map(AccountScan::state).orElse("missing"),
                 head.map(Head::seq),
-                before);
+                before,
+                identity());
+    }
+
+    /** Who the account is and was, without addresses beyond the officer's domains. */
+    private HoldStore.Member identity() {
+        Set<LoginName> present =
+                sources.directory()
+                        .findQuickly(custodian.login())
+                        .filter(it -> it.account().equals(custodian.id()))
+                        .or(() ->
+                                sources.directory()
+                                        .findDeletion(custodian.id())
+                                        .map(Deletion::entry))
+                        .map(DirectoryEntry::names)
+                        .orElse(Set.of());
+        HoldStore.Member all =
+                custodian
+                        .recorded(sources.registry())
+                        .orElseGet(() -> new HoldStore.Member(custodian.login(), false))
+                        .knownAs(present, People.nameIn(sources.registry(), custodian.id()));
+        List<LoginName> shown =
+                all.names().stream()
+                        .filter(it -> sources.access().has(order.officer(), it))
+                        .toList();
+        return new HoldStore.Member(all.login(), false, shown, all.people(), false);
     }
 
     private void addLog(Head head) {

@@ -7,6 +7,7 @@ import io.culver.model.MessageMeta;
 import io.culver.model.ModSeq;
 import io.culver.model.Sha256;
 import io.culver.node.feature.hold.Custodian;
+import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.frame.api.TextForms;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -39,7 +40,9 @@ final class Dossier {
                         "custodian,account,email,file,state,folders,earlier_folders,received,date,from,to,cc,bcc,"
                                 + "subject,message_id,deleted,deleted_by,size,sha256,match"));
         gaps.add(Csv.header("custodian,account,email,received,deleted,reason,explanation"));
-        accounts.add(Csv.header("custodian,account,state,kept_from,last_change,examined,found"));
+        accounts.add(
+                Csv.header(
+                        "custodian,account,state,kept_from,last_change,examined,found,names,person"));
     }
 
     /**
@@ -138,7 +141,12 @@ final class Dossier {
      *
      * @param before the progress at its beginning
      */
-    void addAccount(Custodian it, String state, Optional<ModSeq> last, Findings before) {
+    void addAccount(
+            Custodian it,
+            String state,
+            Optional<ModSeq> last,
+            Findings before,
+            HoldStore.Member identity) {
         Findings now = tally.progress();
         accounts.add(
                 Csv.line(
@@ -148,7 +156,9 @@ final class Dossier {
                         it.keptFrom(),
                         last.map(ModSeq::value),
                         now.examined() - before.examined(),
-                        now.found() - before.found()));
+                        now.found() - before.found(),
+                        identity.names(),
+                        identity.people()));
         tally.countAccount();
     }
 

@@ -26,6 +26,12 @@ enum Match {
 
     private static final Pattern QUOTE_MARKS = Pattern.compile("\n[> \t]*+");
 
+    /**
+     * Begins what is encrypted or attached inside a text: by OpenPGP, or by uuencode. RFC 9580 §6.2
+     */
+    private static final Pattern ARMOURED =
+            Pattern.compile("(?m)-----BEGIN PGP MESSAGE|^begin(-base64)? [0-7]{3,4} \\S");
+
     static Match of(Query query, StoredMessage message) {
         if (query.needsHeader() && !query.matchesHeader(FoldedMail.of(message.header()))) {
             return hasLongHeader(message.meta()) ? TOO_LONG : NO;
@@ -40,6 +46,7 @@ enum Match {
         }
         BodyPart structure = message.meta().structure();
         if (!AttachedDocuments.of(structure).isEmpty()
+                || text.body().stream().anyMatch(ARMOURED.asPredicate())
                 || parts(structure).anyMatch(it -> isOpaque(it) || MessageText.hasNoParts(it))) {
             return DOCUMENTS;
         }

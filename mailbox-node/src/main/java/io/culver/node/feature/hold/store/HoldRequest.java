@@ -28,6 +28,8 @@ public record HoldRequest(
         Optional<String> approverId,
         State state,
         Instant changed) {
+    private static final String WITHDRAWN = "withdrawn by ";
+
     public enum Purpose {
         RELEASE,
         SEARCH,
@@ -99,5 +101,29 @@ public record HoldRequest(
 
     public String key() {
         return Long.toString(number);
+    }
+
+    /** No era is like that of a withdrawn request, so also earlier versions take it for invalid. */
+    public HoldRequest withdrawnBy(String officer) {
+        return new HoldRequest(
+                number,
+                purpose,
+                arguments,
+                accounts,
+                asker,
+                askerId,
+                askerMarks,
+                WITHDRAWN + officer,
+                approver,
+                approverId,
+                state,
+                changed);
+    }
+
+    /** The officer who has withdrawn it, until the matter's record has that. */
+    public Optional<String> withdrawer() {
+        return era.startsWith(WITHDRAWN)
+                ? Optional.of(era.substring(WITHDRAWN.length()))
+                : Optional.empty();
     }
 }

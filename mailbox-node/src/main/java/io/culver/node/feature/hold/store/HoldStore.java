@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -30,8 +31,46 @@ public record HoldStore(Registry registry, LogPositions positions, Clock clock) 
      *
      * @param login the account's last known name
      * @param oversized whether it has raised the alarm for its size
+     * @param names all that the account was seen to have during the hold
+     * @param people the same for the name of its person
+     * @param deleted whether the account was deleted when the matter's record was last compared
+     *     with it
      */
-    public record Member(LoginName login, boolean oversized) {}
+    public record Member(
+            LoginName login,
+            boolean oversized,
+            List<LoginName> names,
+            List<String> people,
+            boolean deleted) {
+        /** Of each list; the earliest stay, as an order may name them. */
+        private static final int MOST = 200;
+
+        public Member(LoginName login, boolean oversized) {
+            this(login, oversized, List.of(), List.of(), false);
+        }
+
+        public Member named(LoginName other) {
+            return new Member(other, oversized, names, people, deleted);
+        }
+
+        public Member sized(boolean isOversized) {
+            return new Member(login, isOversized, names, people, deleted);
+        }
+
+        public Member compared(boolean isDeleted) {
+            return new Member(login, oversized, names, people, isDeleted);
+        }
+
+        public Member knownAs(Set<LoginName> more, Optional<String> person) {
+            Stream<LoginName> sorted = more.stream().sorted(Comparator.comparing(LoginName::value));
+            return new Member(
+                    login,
+                    oversized,
+                    Stream.concat(names.stream(), sorted).distinct().limit(MOST).toList(),
+                    Stream.concat(people.stream(), person.stream()).distinct().limit(MOST).toList(),
+                    deleted);
+        }
+    }
 
     private Table<Holds> tableOf(AccountId account) {
         return new Table<>(registry, CoreSections.HOLD.of(account), Holds.class);
@@ -226,5 +265,11 @@ public record HoldStore(Registry registry, LogPositions positions, Clock clock) 
         if (!accounts(matter).isEmpty()) {
             matters().open(matter); // an account was added meanwhile
         }
+    }
+
+    /** What a matter has recorded of an account that it holds. */
+    public static Optional<Member> member(Registry registry, Hold hold, AccountId account) {
+        return new Table<>(registry, HoldSections.ACCOUNTS.at(hold.matter()), Member.class)
+                .findIfSound(account.toString());
     }
 }

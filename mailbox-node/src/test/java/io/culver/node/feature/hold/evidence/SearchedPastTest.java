@@ -108,4 +108,14 @@ class SearchedPastTest extends OneCustodian {
                 String.valueOf(assertThrows(MailException.class, () -> query(json)).getMessage());
         assertTrue(said.contains(words), said);
     }
+
+    @Test
+    void namesWhatIsEncryptedInsideAText() {
+        append(
+                mail("pgp")
+                        + "-----BEGIN PGP MESSAGE-----\r\n\r\nhYaH\r\n-----END PGP MESSAGE-----\r\n");
+        append(mail("plain"));
+        assertEquals(
+                List.of("documents"), open(search("'text':['needle']")).rows("gaps.csv", "reason"));
+    }
 }
