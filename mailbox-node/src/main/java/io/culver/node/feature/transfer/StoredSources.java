@@ -148,4 +148,9 @@ public final class StoredSources implements SourceRecords {
                                 .isPresent())
                 .toList();
     }
+
+    /** The accounts whose record is a row. */
+    List<AccountId> inRegistry() {
+        return rows.stream().map(it -> new AccountId(UUID.fromString(it.getKey()))).toList();
+    }
 }

@@ -9,9 +9,12 @@ import io.culver.accounts.store.Intent;
 import io.culver.mailbox.MailParts;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.NodeEnvironment;
+import io.culver.mailbox.domain.FollowingMark;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.Release;
@@ -59,6 +62,7 @@ public record TransferTopic(
         AllAccounts all,
         AccountOwners owners,
         AccountLog logs,
+        StoreCopy copy,
         List<BindableService> operatorServices)
         implements Topic {
     private static final Logger log = LoggerFactory.getLogger(TransferTopic.class);
@@ -103,6 +107,7 @@ public record TransferTopic(
                 all,
                 core.mail().owners(),
                 core.mail().store().accountLog(),
+                core.copy(),
                 services(core, catalogue, trail, sites));
     }
 
@@ -171,19 +176,32 @@ public record TransferTopic(
     }
 
     /**
-     * An erasure by another node, or by version 0.4, leaves this node's file with the old server's
-     * password.
+     * The old server's password stays after an interrupted {@code account open}. An erasure by
+     * another node, or by version 0.4, leaves it in this node's file.
      */
     private void deleteLeftSources() {
         SourceFiles local = SourceFiles.in(process.data());
         try {
             for (AccountId account : local.accounts().keySet()) {
-                if (logs.head(account).isEmpty()) {
+                if (logs.head(account).isEmpty() || wasOpened(account)) {
                     local.delete(account);
+                }
+            }
+            if (!copy.isHeld()) { // a standby gets the rows from its primary
+                for (AccountId account : sources.inRegistry()) {
+                    if (wasOpened(account)) {
+                        sources.delete(account);
+                    }
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A source is recorded before its account begins to follow, so being open is not enough. */
+    private boolean wasOpened(AccountId account) {
+        return logs.head(account).filter(it -> it.status() == Head.Status.OPEN).isPresent()
+                && FollowingMark.isIn(owners.owner(account).currentOutline().annotations());
     }
 }
