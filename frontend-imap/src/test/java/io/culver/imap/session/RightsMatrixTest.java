@@ -114,6 +114,11 @@ class RightsMatrixTest {
                 new Verb("rte", Selected.TESTED, "REPLACE 1 $O {6+}\r\nA: b\r\n"));
     }
 
+    /** Those that name the tested mailbox. */
+    private static Stream<Verb> namingVerbs() {
+        return verbs().filter(it -> it.selected != Selected.TESTED);
+    }
+
     @BeforeAll
     static void start() {
         host = new CulverHost(Optional.empty());
@@ -218,11 +223,8 @@ class RightsMatrixTest {
 
     /** Nobody learns of mailboxes that LIST does not show them. RFC 4314 §6 */
     @ParameterizedTest
-    @MethodSource("verbs")
+    @MethodSource("namingVerbs")
     void hiddenMailboxesSeemNotToExist(Verb verb) {
-        if (verb.selected == Selected.TESTED) {
-            return;
-        }
         String hidden = newMailbox();
         String other = newMailbox();
         share(hidden, Rights.NONE);

@@ -22,13 +22,16 @@ final class AccountScenes {
         return List.of(
                 Scene.of("account add {account:'eve@a.example', password:$old}")
                         .then("account delete {account:'eve@a.example'}"),
-                // In these two, the directory decides; the row is an index.
                 Scene.of("account alias {account:$ada, alias:$king}")
                         .then("account alias {account:$ada, alias:$king, remove:true}")
-                        .leaving("row journal-aliases"),
+                        .leaving(
+                                "row journal-aliases",
+                                "The directory decides; the row is an index."),
                 Scene.of("account alias {account:$ada, alias:$king, remove:true}")
                         .after("account alias {account:$ada, alias:$king}")
-                        .leaving("row journal-aliases"),
+                        .leaving(
+                                "row journal-aliases",
+                                "The directory decides; the row is an index."),
                 Scene.of("account delete {account:$ada}").then("account undelete {account:$ada}"),
                 Scene.of("account delete {account:$ada, now:true}"),
                 Scene.of("account undelete {account:$ada}")
@@ -93,9 +96,10 @@ final class AccountScenes {
                                                 world.value("old"),
                                                 World.ADA.value()))),
                 Scene.of("account app-password add {account:$ada, name:'tablet'}"),
-                // Its sessions end first, for nodes that do not compare credentials.
                 Scene.of("account app-password revoke {account:$ada, name:'phone'}")
-                        .gradually("session by app"),
+                        .gradually(
+                                "session by app",
+                                "The user has asked to end them. They end first, for nodes that do not compare credentials."),
                 Scene.of(FACTOR).with(EACH_TIME),
                 Scene.of("second-factor begin {account:$ada}").with(UNSEEN),
                 new Scene("second-factor confirm", AccountScenes::confirm)
@@ -120,24 +124,29 @@ final class AccountScenes {
         return List.of(
                 Scene.of("nobody: console login {account:$ada, password:$old}").with(EACH_TIME),
                 Scene.of("console: console logout {token:$console}"),
-                // In these two, the caller's own login may end with the others.
                 Scene.of(
                                 "console: console password {account:$ada, password:$new, presentPassword:$old, token:$console}")
-                        .leaving("row console/"),
+                        .leaving(
+                                "row console/",
+                                "Only the caller's own login may end with the others: the intruder's is compared."),
                 Scene.of("console: console lock-out {account:$ada, token:$console}")
-                        .leaving("row console/"),
+                        .leaving(
+                                "row console/",
+                                "Only the caller's own login may end with the others: the intruder's is compared."),
                 Scene.of("account login-link {account:$ada}").with(EACH_TIME),
-                // The verified user is linked to the account before the login is stored.
                 new Scene("console sso-end", SignOn::logIn)
                         .with(EACH_TIME, Scene.Trait.SIGN_ON)
-                        .gradually("row journal-oidc"),
-                // A link is used up before its login is stored: it must never work twice.
+                        .gradually(
+                                "row journal-oidc",
+                                "The verified user is linked as the next attempt would link them."),
                 Scene.of("nobody: console link {key:$key}")
                         .after("account login-link {account:$ada}")
                         .after((world, _) ->
                                 world.values.put(
                                         "key", world.value("link").replaceFirst(".*[=#]", "")))
-                        .leaving("row console/"));
+                        .leaving(
+                                "row console/",
+                                "A link that was used up has shown an error, and must never work twice."));
     }
 
     static List<Scene> administrators() {
@@ -152,22 +161,26 @@ final class AccountScenes {
 
     static List<Scene> domains() {
         return List.of(
-                // A membership counts only while its domain is added.
                 Scene.of("domain add {domain:'b.example', storage:'1G'}")
                         .after("account add {account:$king, password:$old}")
-                        .leaving("row domain-member"),
+                        .leaving(
+                                "row domain-member",
+                                "A membership counts only while its domain is added."),
                 Scene.of("domain set {domain:'a.example', storage:'1G'}")
                         .then("domain set {domain:'a.example', storage:'2G'}"),
-                // A round resumes it after a day; until then, lists say "counting".
                 Scene.of("domain recount {domain:'a.example'}")
                         .with(UNSEEN, NO_STATUS)
-                        .gradually("domain list after PT5M"),
+                        .gradually(
+                                "domain list after PT5M",
+                                "It changes no number, and a round resumes it after a day."),
                 Scene.of("domain remove {domain:'a.example'}")
                         .after(
                                 "domain set {domain:'a.example', storage:'1G'}",
                                 "domain brand {domain:'a.example', name:'A'}")
                         .with(MANY)
-                        .leaving("row domain-member"),
+                        .leaving(
+                                "row domain-member",
+                                "A membership counts only while its domain is added."),
                 Scene.of("domain remove {domain:'b.example'}")
                         .after(
                                 "domain add {domain:'b.example'}",

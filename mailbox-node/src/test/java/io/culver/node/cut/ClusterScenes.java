@@ -25,34 +25,41 @@ final class ClusterScenes {
     private static final String FOLLOW = "site follow {address:'other:1', invitation:$file}";
     private static final String FORCE = "site promote {force:true}";
 
-    /** Sites change in steps, which {@code site status} shows. RoleSimulationTest judges those. */
+    private static final String IN_STEPS =
+            "Sites change in steps, which 'site status' shows. RoleSimulationTest judges those.";
     private static final String STEPS = "row site|row journal-loss|culver/rescue";
 
-    /** A repetition resumes the work or asks anew, and the record says so. */
-    private static final String EVIDENCE = "row file/.* after PT5M|^action |row matter-requests";
+    private static final String RESUMED =
+            "A repetition resumes the work or asks anew, and the record says so. Picture checks that no file lacks its action.";
+    private static final String EVIDENCE =
+            "row file/.* after PT5M|^action .*(resumed|requested|finished)|row matter-requests";
 
     private ClusterScenes() {}
 
     static List<Scene> receivers() {
         return List.of(
                 Scene.of(RECEIVER),
-                // The list shows it as "removing".
                 Scene.of("receiver remove {name:'panel', domain:'a.example'}")
                         .after(RECEIVER)
                         .then(RECEIVER)
-                        .gradually("receiver (list|show)"),
+                        .gradually(
+                                "receiver (list|show)",
+                                "The caller got an error, and the list says \"removing\" until they repeat it."),
                 Scene.of("receiver renew {name:'hook'}")
                         .after("receiver add {name:'hook', address:'http://127.0.0.1:9/'}")
                         .with(EACH_TIME, UNSEEN),
-                // The directory decides on the kept alias; the row is an index.
                 Scene.of("account rename {account:$ada, newName:$king, keep:true}")
                         .after("receiver add {name:'panel', kinds:['account']}")
-                        .gradually("row journal-aliases"),
+                        .gradually(
+                                "row journal-aliases",
+                                "The directory decides on the kept alias; the row is an index."),
                 Scene.of("event confirm {name:'panel', domain:'a.example', receipts:[$receipt]}")
                         .after(RECEIVER)
                         .after(ClusterScenes::deliver),
-                // A start that was given up shows as a failed task.
-                new Scene("start of a task", ClusterScenes::startTask).gradually("row task"),
+                new Scene("start of a task", ClusterScenes::startTask)
+                        .gradually(
+                                "row task",
+                                "The caller got an error, and the failed task says the same."),
                 Scene.of("task cancel {task:1}").after(ClusterScenes::startTask),
                 Scene.of("cluster adopt")
                         .after((world, _) ->
@@ -62,33 +69,44 @@ final class ClusterScenes {
 
     static List<Scene> holds() {
         return List.of(
-                // Actions and requests record each step. Only the hold itself keeps mail.
-                Scene.of(HOLD).gradually("^action |row matter|row hold-"),
-                Scene.of(APPROVE).after(requested(RELEASE)).gradually("^action "),
+                Scene.of(HOLD)
+                        .gradually(
+                                "^action |row matter|row hold-",
+                                "The record has each step that was taken. Only the hold itself keeps mail."),
+                Scene.of(APPROVE)
+                        .after(requested(RELEASE))
+                        .gradually(
+                                "^action ",
+                                "An attempt to approve is recorded, and allows nothing."),
                 Scene.of("hold withdraw {matter:'order', request:$request}")
                         .after(requested(RELEASE))
-                        // The record must not call a request withdrawn that can still be used.
-                        .leaving("^action .*withdrawn"),
+                        .gradually(
+                                "(^action .*withdrawn|row matter-requests).* after PT5M",
+                                "The request cannot be used any more, and the daily check records that."),
                 Scene.of(RELEASE)
                         .after(requested(RELEASE))
                         .after(APPROVE)
-                        // Placing the hold again ends an approval that was not used up.
-                        .leaving("row matter-requests|^action .*resumed")
-                        .gradually("^action "),
+                        .leaving(
+                                "row matter-requests|^action .*resumed",
+                                "Placing the hold again ends an approval that was not used up.")
+                        .gradually("^action ", "An attempt is recorded before it has an effect."),
                 Scene.of("hold search {matter:'order'}")
                         .after(requested("hold search {matter:'order'}"))
                         .after(APPROVE)
                         .with(NO_STATUS)
-                        .leaving(EVIDENCE),
+                        .leaving(EVIDENCE, RESUMED)
+                        .gradually("^action ", "An attempt is recorded before it has an effect."),
                 Scene.of("hold export {matter:'order'}")
                         .after(requested("hold export {matter:'order'}"))
                         .after(APPROVE)
                         .with(NO_STATUS)
-                        .leaving(EVIDENCE),
-                // A failure to record the deletion would reveal the hold.
+                        .leaving(EVIDENCE, RESUMED)
+                        .gradually("^action ", "An attempt is recorded before it has an effect."),
                 Scene.of("account delete {account:$bob, now:true}")
                         .after("hold add {matter:'order', accounts:[$bob]}")
-                        .leaving("^action .*account_deleted"));
+                        .leaving(
+                                "(^action .*account_deleted|row matter-accounts).* after PT5M",
+                                "A failure would reveal the hold; the daily check completes the record."));
     }
 
     static List<Scene> buckets() {
@@ -105,26 +123,25 @@ final class ClusterScenes {
 
     static List<Scene> sites() {
         return List.of(
-                Scene.of("site add {name:'other'}").gradually(STEPS),
+                Scene.of("site add {name:'other'}").gradually(STEPS, IN_STEPS),
                 Scene.of("site remove {name:'other'}").after(ClusterScenes::lead),
-                Scene.of("site demote").after(ClusterScenes::lead).gradually(STEPS),
+                Scene.of("site demote").after(ClusterScenes::lead).gradually(STEPS, IN_STEPS),
                 Scene.of("site demote {cancel:true}")
                         .after(ClusterScenes::lead)
                         .after("site demote"),
                 Scene.of("site erase {account:$ada}").after("account delete {account:$ada}"),
-                Scene.of(FOLLOW).after(ClusterScenes::handOver).gradually(STEPS),
+                Scene.of(FOLLOW).after(ClusterScenes::handOver).gradually(STEPS, IN_STEPS),
                 Scene.of("site pause").after(ClusterScenes::follow),
                 Scene.of("site resume").after(ClusterScenes::follow).after("site pause"),
                 Scene.of("site promote")
                         .after(ClusterScenes::follow)
                         .after("elsewhere: site demote")
-                        .gradually(STEPS),
-                // The row of former primaries is written when it is first needed.
+                        .gradually(STEPS, IN_STEPS),
                 Scene.of(FORCE)
                         .after(ClusterScenes::follow)
                         .after("site pause")
-                        .gradually(STEPS)
-                        .leaving("former-primaries"),
+                        .gradually(STEPS, IN_STEPS)
+                        .leaving("former-primaries", "The row is written when it is first needed."),
                 Scene.of("site confirm").after(ClusterScenes::follow).after("site pause", FORCE),
                 Scene.of("site give-up {all:true}")
                         .after(ClusterScenes::follow)
@@ -135,7 +152,7 @@ final class ClusterScenes {
                         .after((world, _) -> world.append(world.otherSite(), "INBOX", 30))
                         .after(FORCE)
                         .with(MANY, NO_STATUS)
-                        .gradually(STEPS)
+                        .gradually(STEPS, IN_STEPS)
                         .with(Scene.Trait.REPORTS),
                 Scene.of("site reinit {account:$ada, discard:true}").after(ClusterScenes::follow),
                 Scene.of("site restore {at:$earlier}")

@@ -44,13 +44,15 @@ final class MailScenes {
                                 "mailbox share {account:$ada, mailbox:'INBOX', with:'anyone', rights:'lr'}")
                         .then(
                                 "mailbox share {account:$ada, mailbox:'INBOX', with:'anyone', rights:''}"),
-                // Ada's row decides; Bob's is an index.
                 Scene.of("mailbox sender {account:$ada, user:$bob}")
                         .then("mailbox sender {account:$ada, user:$bob, remove:true}")
-                        .leaving("journal-senders-XYZ BOB"),
+                        .leaving(
+                                "journal-senders-XYZ BOB", "Ada's row decides; Bob's is an index."),
                 Scene.of("mailbox sender {account:$ada, user:$bob, remove:true}")
                         .after("mailbox sender {account:$ada, user:$bob}")
-                        .leaving("journal-senders-XYZ BOB"));
+                        .leaving(
+                                "journal-senders-XYZ BOB",
+                                "Ada's row decides; Bob's is an index."));
     }
 
     static List<Scene> filters() {
@@ -93,11 +95,16 @@ final class MailScenes {
 
     static List<Scene> transfers() {
         return List.of(
-                // Unfinished files expire as others do.
                 Scene.of("export {account:$ada}")
                         .with(EACH_TIME, NO_STATUS)
-                        .leaving("row file/.* after PT5M"),
-                Scene.of(PACK).with(EACH_TIME, NO_STATUS).leaving("row file/.* after PT5M"),
+                        .leaving(
+                                "row file/.* after PT5M",
+                                "Nobody can read an unfinished file, and it expires."),
+                Scene.of(PACK)
+                        .with(EACH_TIME, NO_STATUS)
+                        .leaving(
+                                "row file/.* after PT5M",
+                                "Nobody can read an unfinished file, and it expires."),
                 Scene.of("import {account:$ada, file:$file}")
                         .after((world, node) -> world.upload(node, "Old.mbox", MBOX))
                         .with(MANY, NO_STATUS)
@@ -110,17 +117,19 @@ final class MailScenes {
                         .after(PACK, "account delete {account:$ada}")
                         .beginningAs("site erase {account:$ada}")
                         .with(NO_STATUS),
-                // The repetition deletes the password for the other server.
                 Scene.of("account open {accounts:[$bob], anyway:true}")
                         .after(MailScenes::follow)
                         .with(NO_STATUS, Scene.Trait.REPORTS)
-                        .gradually("row import-source"),
+                        .gradually(
+                                "row import-source.* after PT5M",
+                                "Nothing uses the old password, and a daily round deletes it."),
                 new Scene("account move", MailScenes::move).with(NO_STATUS),
-                // A further life only makes mail programs load the account anew.
                 Scene.of("account move {account:$ada, cancel:true}")
                         .after(MailScenes::move)
                         .with(NO_STATUS)
-                        .leaving("ADA settings"),
+                        .leaving(
+                                "ADA lives",
+                                "A further life only makes mail programs load the account anew."),
                 Scene.of("file delete {file:$file}").after(PACK),
                 Scene.of("file clear").after(PACK).with(MANY));
     }

@@ -1,5 +1,8 @@
 package io.culver.node.cut;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.culver.accounts.access.ExtraCredential;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.store.AccountStore;
@@ -63,6 +66,7 @@ final class Picture {
                     "account find {text:'king'}",
                     "sieve get-global {place:'before'}",
                     "console: caller show",
+                    "intruder: caller show",
                     "token: caller show",
                     "account uidls {account:$ada}");
     private static final Pattern VARYING =
@@ -87,7 +91,25 @@ final class Picture {
         world.sessions.forEach(
                 (name, token) -> it.put("session by " + name, world.isRenewed(token)));
         LISTS.forEach(line -> it.read(line, () -> world.run(world.second, line)));
+        it.checkEvidence();
         return it.things;
+    }
+
+    /** Whoever has got mail of a legal hold is on its record, and has used up their approval. */
+    private void checkEvidence() {
+        for (String work : List.of("search", "export")) {
+            if (has("row file", "hold-" + work)) {
+                assertTrue(has("action ", '"' + work + "ed\""), things::toString);
+                assertFalse(has("row matter-requests", "\"state\":\"approved\""), things::toString);
+            }
+        }
+    }
+
+    private boolean has(String kind, String text) {
+        return things.entrySet().stream()
+                .anyMatch(it ->
+                        it.getKey().startsWith(kind)
+                                && (it.getKey() + it.getValue()).contains(text));
     }
 
     /** Things whose names differ only in random values are one, with all their contents. */
@@ -228,9 +250,8 @@ final class Picture {
     }
 
     private void add(AccountId account, String label, AccountState state) {
-        put(
-                label + " settings",
-                new TreeMap<>(state.quotaSettings()) + " " + state.lives().later().size());
+        put(label + " settings", new TreeMap<>(state.quotaSettings()));
+        put(label + " lives", state.lives().later().size());
         state.subscriptions().forEach(it -> put(label + " subscription " + it, ""));
         add(label, state.annotations());
         for (MailboxState it : state.mailboxes()) {

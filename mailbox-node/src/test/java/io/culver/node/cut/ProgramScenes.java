@@ -52,12 +52,13 @@ final class ProgramScenes {
                 new Scene("fileinto :create", ProgramScenes::createAndSubscribe)
                         .with(Scene.Trait.MANY),
                 new Scene("SETACL", ProgramScenes::share),
-                // Only the namespace in which guests find the account waits for the repetition.
                 new Scene(
                                 "SETMETADATA of a shared account",
                                 (world, node) ->
                                         annotate(world, node, AnnotationName.SHARED_ACCOUNT, "yes"))
-                        .gradually("found by"),
+                        .gradually(
+                                "found by",
+                                "Its caller got an error, and guests keep all their rights: only their namespace waits."),
                 new Scene(
                                 "login that upgrades a hash",
                                 (world, node) -> world.logIn(node, World.BOB, "secret", ""))
@@ -66,23 +67,27 @@ final class ProgramScenes {
                         .with(UNSEEN),
                 new Scene("Mailbox/set", ProgramScenes::editMailbox),
                 new Scene("VacationResponse/set", ProgramScenes::setVacation),
-                // An unfinished upload expires as others do.
                 new Scene("JMAP upload", ProgramScenes::upload)
                         .with(EACH_TIME, Scene.Trait.NO_STATUS)
-                        .leaving("row file/.* after PT5M"),
-                // The installation's key comes first.
+                        .leaving(
+                                "row file/.* after PT5M",
+                                "Nobody can read an unfinished upload, and it expires."),
                 new Scene("PushSubscription/set create", ProgramScenes::subscribe)
                         .with(EACH_TIME, Scene.Trait.NO_STATUS)
-                        .gradually("row push-key"),
-                // The mark only makes commits look for subscriptions.
+                        .gradually(
+                                "row push-key",
+                                "The installation's key is made at its first use anyway."),
                 new Scene("PushSubscription/set update", ProgramScenes::renewSubscription)
                         .after(ProgramScenes::subscribe)
                         .with(Scene.Trait.NO_STATUS)
-                        .gradually("ADA annotation .*push"),
-                // An attempt counts for the limit of sending.
+                        .gradually(
+                                "ADA annotation .*push",
+                                "The mark only makes commits look for subscriptions."),
                 new Scene("EmailSubmission/set", ProgramScenes::submit)
                         .with(EACH_TIME)
-                        .leaving("row sent-"));
+                        .leaving(
+                                "row sent-",
+                                "An attempt counts for the limit of sending, as the manual says."));
     }
 
     private static Channel session(World world, CutNode node) {

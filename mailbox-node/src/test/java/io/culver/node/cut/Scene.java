@@ -88,14 +88,29 @@ final class Scene {
         return this;
     }
 
-    Scene gradually(String things) {
+    /**
+     * @param why no user can notice it, or learns nothing wrong from it
+     */
+    Scene gradually(String things, String why) {
+        requireReason(why);
         isGradual = Pattern.compile(things).asPredicate();
         return this;
     }
 
-    Scene leaving(String things) {
+    /**
+     * @param why no user can notice it
+     */
+    Scene leaving(String things, String why) {
+        requireReason(why);
         isLeft = Pattern.compile(things).asPredicate();
         return this;
+    }
+
+    private static void requireReason(String why) {
+        if (!why.endsWith(".")) {
+            throw new IllegalArgumentException(
+                    "an exemption says in a sentence why no user can notice it");
+        }
     }
 
     /** The words of its command. */
