@@ -69,8 +69,25 @@ final class TemporaryCassandra implements AutoCloseable {
     /** Longer than the node's own timeouts: a read may ask thousands of SSTables on a slow disk. */
     private static final Duration REQUEST_TIME = Duration.ofSeconds(70);
 
+    /**
+     * Ends the node and deletes its copy of the mail if this process is killed, which runs no hook.
+     * It reads the node's process id, or an empty line, until its input ends with this process.
+     */
+    private static final String WATCHDOG =
+            """
+            trap '' HUP INT TERM
+            while read -r line; do node=$line; done
+            [ -z "$node" ] || { kill -9 "$node"; sleep 1; }
+            rm -rf -- "$1"
+            """;
+
     private final Path directory = Files.createTempDirectory("culver-backup-");
     private final Thread onExit = new Thread(this::killAndDelete, "cassandra-end");
+    private final Process watchdog =
+            new ProcessBuilder("/bin/sh", "-c", WATCHDOG, "culver-watchdog", directory.toString())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
     private final InetSocketAddress address;
     private final OwnCertificate certificate;
     private final List<String> command;
@@ -145,6 +162,8 @@ final class TemporaryCassandra implements AutoCloseable {
                         .redirectOutput(log.toFile())
                         .start();
         process = started;
+        watch(Long.toString(started.pid()));
+
         while (!isListening()) {
             if (started.waitFor(POLL)) {
                 List<String> lines =
@@ -157,6 +176,15 @@ final class TemporaryCassandra implements AutoCloseable {
                         String.join(
                                 "; ", lines.subList(Math.max(0, lines.size() - 2), lines.size())));
             }
+        }
+    }
+
+    private synchronized void watch(String line) {
+        try {
+            watchdog.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
+            watchdog.getOutputStream().flush();
+        } catch (IOException _) {
+            // It has ended, and the hook still cleans up.
         }
     }
 
@@ -173,6 +201,7 @@ final class TemporaryCassandra implements AutoCloseable {
         Process running = Objects.requireNonNull(process);
         running.destroy();
         var _ = running.waitFor();
+        watch(""); // another process may get its id
     }
 
     private void killAndDelete() {
@@ -184,6 +213,8 @@ final class TemporaryCassandra implements AutoCloseable {
             PrivateFiles.deleteDirectory(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } finally {
+            watchdog.destroyForcibly();
         }
     }
 

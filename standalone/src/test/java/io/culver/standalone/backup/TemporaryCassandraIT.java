@@ -1,5 +1,6 @@
 package io.culver.standalone.backup;
 
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.storage.cassandra.ClusterSurvey;
 import io.culver.testkit.cassandra.OperatorPrograms;
 import io.culver.testkit.proof.Proof;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +77,50 @@ class TemporaryCassandraIT {
         try (var socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port)) {
             socket.setEnabledProtocols(new String[] {"TLSv1.2"});
             socket.startHandshake();
+        }
+    }
+
+    @Test
+    void aKilledCommandLeavesNoNodeAndNoMail() throws Exception {
+        var programs = new OperatorPrograms(folder);
+        Process command =
+                new ProcessBuilder(
+                                ProcessHandle.current().info().command().orElseThrow(),
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Command.class.getName(),
+                                programs.install().toString(),
+                                programs.bin() + "/java")
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start();
+        try (BufferedReader output = command.inputReader()) {
+            Path directory = Path.of(output.readLine());
+            List<ProcessHandle> children = command.children().toList();
+            assertEquals(2, children.size());
+            command.destroyForcibly();
+            eventually(() -> !Files.exists(directory));
+            // Without an init process, an ended child stays in the table, but has no command any
+            // more.
+            eventually(() -> children.stream().allMatch(it -> it.info().command().isEmpty()));
+        } finally {
+            command.destroyForcibly();
+        }
+    }
+
+    /** Starts a node, prints its directory, and waits. */
+    static final class Command {
+        private Command() {}
+
+        static void main(String[] arguments) throws IOException, InterruptedException {
+            try (var node =
+                    new TemporaryCassandra(
+                            new CassandraProgram(Path.of(arguments[0]), arguments[1]),
+                            "org.apache.cassandra.dht.Murmur3Partitioner")) {
+                node.start();
+                System.out.println(
+                        node.directory("login", UUID.randomUUID()).resolve("../../..").normalize());
+                var _ = System.in.read();
+            }
         }
     }
 }
