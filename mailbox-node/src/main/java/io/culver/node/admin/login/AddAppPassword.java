@@ -76,7 +76,8 @@ public record AddAppPassword(
     @Override
     public Audit audit() {
         return Audit.of(noSend || sendOnly ? "add-restricted-app-password" : "add-app-password")
-                .withAccount(account);
+                .withAccount(account)
+                .withCredential(name);
     }
 
     @Override

@@ -11,8 +11,14 @@ import io.culver.proto.log.LogFacts;
  * What the audit log records of a call. Empty texts are left out.
  *
  * @param action its {@code event.action}, such as {@code disable-account}
+ * @param credential the name of an app password
  */
-public record Audit(String action, String account, String newName, String group) {
+public record Audit(
+        String action, String account, String newName, String group, String credential) {
+    public Audit(String action, String account, String newName, String group) {
+        this(action, account, newName, group, "");
+    }
+
     /** An argument that is no account or domain, and stands in their place. */
     public interface Subject {
         Audit audit(String action);
@@ -30,16 +36,16 @@ public record Audit(String action, String account, String newName, String group)
     }
 
     public Audit withAccount(LoginName name) {
-        return new Audit(action, name.value(), newName, group);
+        return new Audit(action, name.value(), newName, group, credential);
     }
 
     /** The domain stands in place of the account, as {@code @example.org}. */
     public Audit withDomain(DomainName domain) {
-        return new Audit(action, "@" + domain, newName, group);
+        return new Audit(action, "@" + domain, newName, group, credential);
     }
 
     public Audit withNewName(LoginName name) {
-        return new Audit(action, account, name.value(), group);
+        return new Audit(action, account, name.value(), group, credential);
     }
 
     /**
@@ -55,11 +61,16 @@ public record Audit(String action, String account, String newName, String group)
                 .with("user.target.name", account)
                 .with("user.changes.name", newName)
                 .with("group.name", group)
+                .with("credential", credential)
                 .log("Operator's command");
     }
 
+    public Audit withCredential(String name) {
+        return new Audit(action, account, newName, group, name);
+    }
+
     public Audit withGroup(GroupName name) {
-        return new Audit(action, account, newName, name.value());
+        return new Audit(action, account, newName, name.value(), credential);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.culver.model.LoginName;
 import io.culver.node.Operations;
 import io.culver.node.admin.account.DisableAccount;
 import io.culver.node.admin.domain.ResumeDomain;
+import io.culver.node.admin.login.RevokeAppPassword;
 import io.culver.node.feature.standby.PauseSite;
 import java.lang.reflect.Modifier;
 import java.util.List;
@@ -92,5 +93,12 @@ class OperationTypeTest {
 
     private static boolean isValue(Class<?> type) {
         return PLAIN.contains(type) || TextForms.has(type);
+    }
+
+    @Test
+    void theAuditNamesARevokedAppPassword() {
+        assertEquals(
+                new Audit("revoke-app-password", "ada", "", "", "phone"),
+                new RevokeAppPassword(new LoginName("ada"), "phone").audit());
     }
 }
