@@ -145,7 +145,7 @@ public record RescueSite(
                 out.line("%s: a new account with %d messages", it.name(), it.messages());
             } else if (it.messages() + it.renumbered() > 0) {
                 out.line(
-                        "%s: %d messages rescued, %d with a new UID",
+                        "%s: %d messages rescued, %d with a new UID among those that were here already",
                         it.name(), it.messages(), it.renumbered());
             }
             it.failure().ifPresent(reason -> out.failure(it.name() + ": " + reason));
