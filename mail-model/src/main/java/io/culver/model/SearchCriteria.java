@@ -58,8 +58,16 @@ public sealed interface SearchCriteria {
     /** {@code TEXT}: header or body. */
     record Text(String text) implements OfText {}
 
-    /** {@code FUZZY}: contains the text or a similar one. RFC 6203 §3 */
-    record Fuzzy(OfText wanted) implements SearchCriteria {}
+    /**
+     * {@code FUZZY}: contains the text or a similar one. RFC 6203 §3
+     *
+     * @param isIsolated whether the match and the score of a message depend on no other message
+     */
+    record Fuzzy(OfText wanted, boolean isIsolated) implements SearchCriteria {
+        public Fuzzy(OfText wanted) {
+            this(wanted, false);
+        }
+    }
 
     /**
      * As {@code wanted}, but texts are compared by i;unicode-casemap and nothing else. RFC 5255

@@ -47,7 +47,7 @@ public final class CriteriaCodec {
     private static List<SearchCriteria> below(SearchCriteria criteria) {
         return switch (criteria) {
             case SearchCriteria.Not(var negated) -> List.of(negated);
-            case SearchCriteria.Fuzzy(var wanted) -> List.of(wanted);
+            case SearchCriteria.Fuzzy(var wanted, _) -> List.of(wanted);
             case SearchCriteria.Or(var left, var right) -> List.of(left, right);
             case SearchCriteria.And(var all) -> all;
             case SearchCriteria.All _,
@@ -95,8 +95,11 @@ public final class CriteriaCodec {
             case SearchCriteria.Body(var text) -> key.setBody(text).build();
             case SearchCriteria.Text(var text) -> key.setText(text).build();
             case SearchCriteria.Casemap(var wanted) -> key(wanted);
-            case SearchCriteria.Fuzzy _ ->
-                    key.setFuzzy(ModelProto.SearchCriteria.Fuzzy.getDefaultInstance()).build();
+            case SearchCriteria.Fuzzy(_, var isIsolated) ->
+                    key.setFuzzy(
+                                    ModelProto.SearchCriteria.Fuzzy.newBuilder()
+                                            .setIsIsolated(isIsolated))
+                            .build();
             case SearchCriteria.Not _ ->
                     key.setNot(ModelProto.SearchCriteria.Not.getDefaultInstance()).build();
             case SearchCriteria.Or _ ->
@@ -186,7 +189,7 @@ public final class CriteriaCodec {
                                         key.getHeader().getField(), key.getHeader().getText()));
                 case BODY -> text(new SearchCriteria.Body(key.getBody()));
                 case TEXT -> text(new SearchCriteria.Text(key.getText()));
-                case FUZZY -> fuzzy(read(depth + 1));
+                case FUZZY -> fuzzy(read(depth + 1), key.getFuzzy().getIsIsolated());
                 case NOT -> new SearchCriteria.Not(read(depth + 1));
                 case OR -> new SearchCriteria.Or(read(depth + 1), read(depth + 1));
                 case AND -> new SearchCriteria.And(readAll(key.getAnd(), depth + 1));
@@ -198,10 +201,10 @@ public final class CriteriaCodec {
             return isCasemap ? new SearchCriteria.Casemap(wanted) : wanted;
         }
 
-        private static SearchCriteria fuzzy(SearchCriteria wanted) {
+        private static SearchCriteria fuzzy(SearchCriteria wanted, boolean isIsolated) {
             return switch (wanted) {
-                case SearchCriteria.OfText text -> new SearchCriteria.Fuzzy(text);
-                case SearchCriteria.Casemap(var text) -> new SearchCriteria.Fuzzy(text);
+                case SearchCriteria.OfText text -> new SearchCriteria.Fuzzy(text, isIsolated);
+                case SearchCriteria.Casemap(var text) -> new SearchCriteria.Fuzzy(text, isIsolated);
                 case SearchCriteria _ -> throw malformed();
             };
         }

@@ -36,6 +36,8 @@ final class Copy implements Command.Selected<CopyArguments> {
         if (copied.sourceUids().isEmpty()) {
             return Reply.ok("No messages found");
         }
-        return Reply.ok(new CopyUid(copied), "COPY completed");
+        return selected.account().showsUids(request.target())
+                ? Reply.ok(new CopyUid(copied), "COPY completed")
+                : Reply.ok("COPY completed");
     }
 }

@@ -3,6 +3,7 @@ package io.culver.mailbox.contents;
 import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.Answer;
+import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.ingest.ArrivingReplies;
@@ -32,6 +33,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
 import io.culver.model.ModSeq;
+import io.culver.model.Right;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -305,10 +307,21 @@ public final class Upload {
     public List<NewMessage> store() {
         endMessage(writes::run);
         groups.finish();
-        writes.run(() -> replies.join(messages));
+        writes.run(() ->
+                replies.join(
+                        messages,
+                        actor instanceof Actor.Guest
+                                ? Optional.of(this::readable)
+                                : Optional.empty()));
         writes.await();
         writes.throwFailure();
         return messages;
+    }
+
+    private List<MailboxState> readable() {
+        return services.owners.owner(account).current().mailboxes().stream()
+                .filter(it -> it.acl().rightsOf(actor).contains(Right.READ))
+                .toList();
     }
 
     private AppendResult execute(Request change) {

@@ -1,7 +1,9 @@
 package io.culver.mailbox.ingest;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.MessageStore;
@@ -10,12 +12,15 @@ import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
 import io.culver.model.ThreadId;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -25,6 +30,9 @@ import java.util.stream.Stream;
  * one write, and other messages nothing. For one thread.
  */
 public final class ArrivingReplies {
+    /** For the replies of a guest. A parent that is not among them can only split a thread. */
+    private static final int PARENTS_READ = 100;
+
     private final MessageStore store;
     private final AccountId account;
     private final SequencedMap<EmailId, ThreadIds> replies = new LinkedHashMap<>();
@@ -47,8 +55,13 @@ public final class ArrivingReplies {
         return ids.thread(email);
     }
 
-    /** Gives new messages the threads of their parents, and links them. */
-    public void join(List<NewMessage> messages) {
+    /**
+     * Gives new messages the threads of their parents, and links them.
+     *
+     * @param readable for a guest, the mailboxes that they may read. A parent elsewhere does not
+     *     count, as the thread would show that it exists
+     */
+    public void join(List<NewMessage> messages, Optional<Supplier<List<MailboxState>>> readable) {
         if (replies.isEmpty()) {
             return;
         }
@@ -61,6 +74,14 @@ public final class ArrivingReplies {
                                 .map(ThreadLinks::slot)
                                 .collect(Collectors.toSet()))
                 .forEach(it -> known.put(it.message(), it.thread()));
+        known.keySet()
+                .retainAll(
+                        replies.values().stream()
+                                .flatMap(ThreadIds::all)
+                                .collect(Collectors.toSet()));
+        if (readable.isPresent() && !known.isEmpty()) {
+            known.keySet().retainAll(repliesIn(readable.get().get(), Set.copyOf(known.values())));
+        }
         messages.replaceAll(it -> {
             ThreadIds ids = replies.get(it.email());
             if (ids == null) {
@@ -76,6 +97,23 @@ public final class ArrivingReplies {
                     it.email(), it.size(), it.flags(), it.internalDate(), it.sentDate(), thread);
         });
         link(messages.stream());
+    }
+
+    /** The hashes of the Message-IDs of the newest messages of some threads. */
+    private Set<Long> repliesIn(List<MailboxState> mailboxes, Set<ThreadId> threads) {
+        List<EmailId> emails =
+                mailboxes.stream()
+                        .flatMap(it -> NewMessage.stream(it.messages().all()))
+                        .filter(it -> threads.contains(it.thread()))
+                        .map(NewMessage::email)
+                        .distinct()
+                        .sorted(Comparator.comparing(EmailId::value).reversed())
+                        .limit(PARENTS_READ)
+                        .toList();
+        return store.get(account, emails).found().values().stream()
+                .map(StoredMeta::decode)
+                .flatMap(it -> ThreadIds.in(it).own().stream())
+                .collect(Collectors.toSet());
     }
 
     /** Links the noted replies to the threads that they have in an account from another store. */

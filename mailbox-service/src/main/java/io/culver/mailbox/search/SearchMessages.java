@@ -8,8 +8,8 @@ import io.culver.mailbox.domain.TextMatches;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.TextSearchLimits;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.model.AccountId;
 import io.culver.model.AccountUse;
+import io.culver.model.Actor;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
@@ -79,8 +79,7 @@ public final class SearchMessages {
         if (searched.isEmpty()) {
             return Stream.empty();
         }
-        Map<SearchCriteria, TextMatches> text =
-                matchTexts(use.account(), searched, criteria, state.seq());
+        Map<SearchCriteria, TextMatches> text = matchTexts(use, searched, criteria, state.seq());
         return searched.stream().map(mailbox -> search(mailbox, criteria, text, state.seq()));
     }
 
@@ -99,22 +98,30 @@ public final class SearchMessages {
     }
 
     private Map<SearchCriteria, TextMatches> matchTexts(
-            AccountId account,
-            List<MailboxState> searched,
-            SearchCriteria criteria,
-            ModSeq minSeq) {
+            AccountUse use, List<MailboxState> searched, SearchCriteria criteria, ModSeq minSeq) {
         List<SearchCriteria> wanted = List.copyOf(Criteria.textOf(criteria));
         if (wanted.size() > TextSearchLimits.TEXT_CRITERIA) {
             throw MailboxLimit.TEXT_CRITERIA.refusal();
         }
         Map<SearchCriteria, TextMatches> found = new HashMap<>();
         if (!wanted.isEmpty()) {
+            List<SearchCriteria> asked =
+                    use.actor() instanceof Actor.Guest
+                            ? wanted.stream().map(SearchMessages::isolated).toList()
+                            : wanted;
             List<TextMatches> matches =
-                    texts.match(account, wanted, Candidates.of(searched, criteria), minSeq);
+                    texts.match(use.account(), asked, Candidates.of(searched, criteria), minSeq);
             for (int i = 0; i < wanted.size(); i++) {
                 found.put(wanted.get(i), matches.get(i));
             }
         }
         return found;
+    }
+
+    /** The index also has the messages that are hidden from a guest. */
+    private static SearchCriteria isolated(SearchCriteria text) {
+        return text instanceof SearchCriteria.Fuzzy it
+                ? new SearchCriteria.Fuzzy(it.wanted(), true)
+                : text;
     }
 }

@@ -47,8 +47,8 @@ public final class CriteriaQueries {
             case SearchCriteria.Header(var field, var text) -> exact(text, it -> header(field, it));
             case SearchCriteria.Body(var text) -> exact(text, this::body);
             case SearchCriteria.Text(var text) -> exact(text, this::text);
-            case SearchCriteria.Fuzzy(var wanted) ->
-                    FuzzyQueries.of(wanted, folded(wanted.text()), of(wanted), timeout);
+            case SearchCriteria.Fuzzy(var wanted, var isIsolated) ->
+                    FuzzyQueries.of(wanted, isIsolated, folded(wanted.text()), of(wanted), timeout);
             // The mailbox service evaluates these, and combines them with our results.
             case SearchCriteria.Casemap _,
                     SearchCriteria.All _,

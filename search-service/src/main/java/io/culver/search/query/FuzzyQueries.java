@@ -33,7 +33,11 @@ final class FuzzyQueries {
      * @param exact the exact query for the same key
      */
     static Query of(
-            SearchCriteria.OfText criteria, String text, Query exact, QueryTimeout timeout) {
+            SearchCriteria.OfText criteria,
+            boolean isIsolated,
+            String text,
+            Query exact,
+            QueryTimeout timeout) {
         Map<String, Float> fields = fields(criteria);
         List<Query> words = new ArrayList<>();
         if (!fields.isEmpty()) {
@@ -41,7 +45,7 @@ final class FuzzyQueries {
                     text,
                     term -> {
                         if (words.size() < SearchLimits.CRITERION_TOKENS) {
-                            words.add(new WordQuery(term, fields, timeout));
+                            words.add(new WordQuery(term, fields, isIsolated, timeout));
                         }
                     });
         }

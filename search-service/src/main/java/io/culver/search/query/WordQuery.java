@@ -12,19 +12,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.lucene.index.MultiTerms;
 import org.apache.lucene.index.QueryTimeout;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.index.Terms;
 import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.BoostQuery;
+import org.apache.lucene.search.ConstantScoreQuery;
 import org.apache.lucene.search.DisjunctionMaxQuery;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.MatchNoDocsQuery;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.QueryVisitor;
 import org.apache.lucene.search.SynonymQuery;
+import org.apache.lucene.search.TermInSetQuery;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.automaton.CompiledAutomaton;
 
 /**
  * Messages that have a word in any of its forms, or a similar word, in one of several fields. The
@@ -43,13 +47,15 @@ final class WordQuery extends Query {
 
     private final String word;
     private final Map<String, Float> fields;
+    private final boolean isIsolated;
     private final QueryTimeout timeout;
 
     /**
      * @param word case-folded; {@link WordForms#isWord} is true for it
      * @param fields the fields to search, and the weight of each
      */
-    WordQuery(String word, Map<String, Float> fields, QueryTimeout timeout) {
+    WordQuery(String word, Map<String, Float> fields, boolean isIsolated, QueryTimeout timeout) {
+        this.isIsolated = isIsolated;
         this.word = word;
         this.fields = fields;
         this.timeout = timeout;
@@ -62,7 +68,10 @@ final class WordQuery extends Query {
         for (Map.Entry<String, Float> field : fields.entrySet()) {
             Terms dictionary = MultiTerms.getTerms(searcher.getIndexReader(), field.getKey());
             if (dictionary != null) {
-                Query query = in(field.getKey(), variants, dictionary);
+                Query query =
+                        isIsolated
+                                ? isolated(field.getKey(), variants, dictionary)
+                                : in(field.getKey(), variants, dictionary);
                 anyField.add(new BoostQuery(query, field.getValue()));
             }
         }
@@ -82,6 +91,44 @@ final class WordQuery extends Query {
         all.addAll(similar);
         return new DisjunctionMaxQuery(
                 List.of(anyOf(field, forms), new BoostQuery(anyOf(field, all), SIMILAR_WEIGHT)), 0);
+    }
+
+    /**
+     * For a user who may not read all messages of the index. How many of them have a word must
+     * change neither its weight nor whether it is among the variants.
+     */
+    private Query isolated(String field, WordVariants variants, Terms dictionary)
+            throws IOException {
+        List<BytesRef> forms = all(variants.formCandidates(), dictionary, variants::isForm);
+        List<BytesRef> similar =
+                variants.similar().isEmpty()
+                        ? List.of()
+                        : all(
+                                variants.similar().get(),
+                                dictionary,
+                                it -> WordForms.isWord(it.utf8ToString()));
+        return new DisjunctionMaxQuery(
+                List.of(
+                        new ConstantScoreQuery(new TermInSetQuery(field, forms)),
+                        new BoostQuery(
+                                new ConstantScoreQuery(new TermInSetQuery(field, similar)),
+                                SIMILAR_WEIGHT)),
+                0);
+    }
+
+    private List<BytesRef> all(
+            CompiledAutomaton candidates, Terms dictionary, Predicate<BytesRef> isWanted)
+            throws IOException {
+        List<BytesRef> found = new ArrayList<>();
+        TermsEnum terms = candidates.getTermsEnum(dictionary);
+        for (int seen = 1; terms.next() != null; seen++) {
+            checkCancelled(seen);
+            BytesRef term = BytesRef.deepCopyOf(terms.term());
+            if (isWanted.test(term)) {
+                found.add(term);
+            }
+        }
+        return found;
     }
 
     private static Query anyOf(String field, List<Variant> variants) {
@@ -139,12 +186,13 @@ final class WordQuery extends Query {
     public boolean equals(Object other) {
         return other instanceof WordQuery that
                 && word.equals(that.word)
-                && fields.equals(that.fields);
+                && fields.equals(that.fields)
+                && isIsolated == that.isIsolated;
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(word, fields);
+        return Objects.hash(word, fields, isIsolated);
     }
 
     /**

@@ -59,7 +59,9 @@ public final class Append implements Command.Authenticated<Append.Request> {
                 // The target may be the selected mailbox.
                 selected.view().sync().expect(appended.modSeq());
             }
-            return Reply.ok(new AppendUid(appended), "APPEND completed");
+            return state.account().showsUids(request.target())
+                    ? Reply.ok(new AppendUid(appended), "APPEND completed")
+                    : Reply.ok("APPEND completed");
         }
     }
 

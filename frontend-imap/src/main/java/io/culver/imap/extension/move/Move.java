@@ -44,7 +44,9 @@ final class Move implements Command.Selected<CopyArguments> {
                         .await(out, () -> selected.mailbox().move(uids, request.target()));
         if (!moved.sourceUids().isEmpty()) {
             // COPYUID comes before the EXPUNGEs. RFC 6851 §4.3
-            out.send(Status.ok(new CopyUid(moved), "Messages moved"));
+            if (selected.account().showsUids(request.target())) {
+                out.send(Status.ok(new CopyUid(moved), "Messages moved"));
+            }
             view.expunge(moved.sourceUids(), out);
         }
         return selected.expunged(moved.sourceUids(), "MOVE completed");

@@ -71,10 +71,10 @@ final class Replace implements Command.Selected<Replace.Request> {
             request.message().store(session, request.target(), request.in(), selected);
             request.in().end();
             AppendResult stored = session.commit();
-            out.send(
-                    Status.ok(
-                            new AppendUid(stored),
-                            "Replacement stored")); // before the EXPUNGE: RFC 8508 §4.3
+            if (selected.account()
+                    .showsUids(request.target())) { // before the EXPUNGE: RFC 8508 §4.3
+                out.send(Status.ok(new AppendUid(stored), "Replacement stored"));
+            }
             selected.view().sync().expect(stored.modSeq());
             return selected.expunged(UidSet.of(replaced), "REPLACE completed");
         }
