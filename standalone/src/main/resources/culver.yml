@@ -256,6 +256,10 @@ culver:
     # `recipient` uses the address to which the message came, which passes them. You can also give a fixed
     # address, or `<>`. See docs/integrating/sieve.md#let-forwarded-mail-pass-spf.
     redirect-sender: sender
+    # Whether a user's script may send mail under any address, as before version 0.7. Then every user can send
+    # in any other user's name, so turn it on only if all users trust each other. Set the same value in all
+    # roles. See docs/reference/sieve.md#senders.
+    any-sender: false
     # How many addresses a script may notify of one message, from 0 to the value of `actions`.
     notifications: 4
     # How many actions a script may take for one message, and how many of the actions may be redirects. A script

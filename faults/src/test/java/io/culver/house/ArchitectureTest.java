@@ -10,9 +10,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static io.culver.house.ProjectClasses.check;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.lang.ArchCondition;
 import java.nio.file.Files;
@@ -21,8 +24,10 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -285,6 +290,41 @@ class ArchitectureTest {
                                 "normalize",
                                 CharSequence.class,
                                 Normalizer.Form.class));
+    }
+
+    /** The relay trusts Culver. Each of the two ways to it checks the senders of its mail. */
+    @Test
+    void mailLeavesOnlyThroughTheCheckOfItsSenders() {
+        DescribedPredicate<JavaAccess<?>> sending =
+                DescribedPredicate.describe(
+                        "sending",
+                        it ->
+                                it.getTarget()
+                                        .getFullName()
+                                        .matches(
+                                                ".*\\.(Relay\\$Connection\\.(offer|forward|reply)|Outbox\\.\\w+Later|(SubmissionRelay|SmtpSubmission)\\.submit)\\(.*"));
+        check(
+                noClasses()
+                        .that()
+                        .resideOutsideOfPackage("io.culver.lmtp.relay")
+                        .and()
+                        .haveNameNotMatching(".*\\.(OutgoingMail|EmailSender)")
+                        .should()
+                        .accessTargetWhere(sending));
+        assertEquals(
+                Set.of("OutgoingMail", "EmailSender"),
+                ProjectClasses.ALL.stream()
+                        .filter(it ->
+                                !it.getPackageName().endsWith(".relay")
+                                        && it.getAccessesFromSelf().stream().anyMatch(sending))
+                        .map(JavaClass::getSimpleName)
+                        .collect(Collectors.toSet()));
+        home("org.eclipse.angus.mail.smtp..", "io.culver.lmtp.relay");
+        check(
+                noClasses()
+                        .should()
+                        .dependOnClassesThat()
+                        .haveNameMatching("jakarta\\.mail\\.Transport"));
     }
 
     @Test

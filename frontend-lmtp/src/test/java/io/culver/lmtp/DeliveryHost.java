@@ -125,9 +125,14 @@ final class DeliveryHost implements AutoCloseable {
      * @param before a script for all users, as from a file; empty for none
      */
     static FilterConfig filters(String before, RedirectSender sender) {
+        return filters(before, "", sender, false);
+    }
+
+    static FilterConfig filters(
+            String before, String after, RedirectSender sender, boolean allowsAnySender) {
         return new FilterConfig(
                 before.isEmpty() ? List.of() : List.of(new FilterConfig.Script("file", before)),
-                List.of(),
+                after.isEmpty() ? List.of() : List.of(new FilterConfig.Script("last", after)),
                 new Environment(
                         "mail.example.org",
                         "",
@@ -136,6 +141,7 @@ final class DeliveryHost implements AutoCloseable {
                         4,
                         RunLimits.STANDARD),
                 sender,
+                allowsAnySender,
                 ZoneOffset.UTC);
     }
 

@@ -64,6 +64,16 @@ class FailedLookupTest {
         }
 
         @Override
+        public boolean maySend(AccountId account, String own, String address) {
+            return own.equals(address);
+        }
+
+        @Override
+        public Optional<LoginName> loginOf(AccountId account, String own) {
+            return Optional.empty();
+        }
+
+        @Override
         public List<String> expand(String address) {
             return List.of();
         }

@@ -76,7 +76,7 @@ class SentMailTest {
         String script =
                 """
                 require "enotify";
-                notify :from "Zoë <zoe@example.org>" :message "Grüße"
+                notify :from "Zoë <ada+zoe@example.org>" :message "Grüße"
                   "mailto:a@b%C3%BCcher.example?x-note=a%0D%0ABcc:%20b@example.net&body=One%0Atwo";
                 """;
         try (DeliveryHost host = host("sender", script)) {
@@ -89,7 +89,7 @@ class SentMailTest {
                     Auto-Submitted: auto-notified; owner-email="ada@example.org"
                     Date: …
                     Message-ID: <…@example.org>
-                    From: =?UTF-8?Q?Zo=C3=AB?= <zoe@example.org>
+                    From: =?UTF-8?Q?Zo=C3=AB?= <ada+zoe@example.org>
                     To: a@xn--bcher-kva.example
                     Subject: =?UTF-8?Q?Gr=C3=BC=C3=9Fe?=
                     X-note: a Bcc: b@example.net

@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Sieve, for those who only check scripts. */
-public record SieveLanguage(RunLimits limits) implements ScriptLanguage {
+public record SieveLanguage(RunLimits limits, boolean allowsAnySender) implements ScriptLanguage {
     public SieveLanguage() {
-        this(RunLimits.STANDARD);
+        this(RunLimits.STANDARD, false);
     }
 
     @Override
@@ -49,5 +50,12 @@ public record SieveLanguage(RunLimits limits) implements ScriptLanguage {
     @Override
     public List<String> optionalGlobalScripts(String script) {
         return Forecast.optionalGlobalScripts(Parser.parse(script));
+    }
+
+    @Override
+    public Optional<String> warning(String script, Predicate<String> maySendAs) {
+        return allowsAnySender
+                ? Optional.empty()
+                : ChosenSenders.warning(Parser.parse(script), maySendAs);
     }
 }

@@ -5,6 +5,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -61,5 +62,18 @@ public final class SenderRule {
         return !user.isDisabled()
                 && !isSuspended.test(user.login())
                 && !recipients.leavers().includeForCertain(user);
+    }
+
+    /** In any case, but not with letters that only become the user's when a name is normalized. */
+    public boolean allows(AccountId user, String address) {
+        LoginName name;
+        try {
+            name = new LoginName(address);
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+        return address.indexOf('@') > 0
+                && name.value().equals(address.toLowerCase(Locale.ROOT))
+                && allows(user, name);
     }
 }

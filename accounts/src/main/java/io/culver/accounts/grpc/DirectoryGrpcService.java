@@ -221,6 +221,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
                 found.setAccountId(IdCodec.encode(recipient.account()))
                         .setDetail(recipient.detail())
                         .setUser(recipient.isCatchAll() ? "" : recipient.user().value())
+                        .setCatchAllUser(recipient.isCatchAll() ? recipient.user().value() : "")
                         .setIsCatchAll(recipient.isCatchAll())
                         .setIsSuspended(isSuspended)
                         .build());

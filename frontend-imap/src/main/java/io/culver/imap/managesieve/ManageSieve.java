@@ -12,6 +12,7 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.protocol.Status;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.imap.wire.Sensitivity;
+import io.culver.model.MailException;
 import io.culver.model.sieve.ScriptLanguage;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.UserScripts;
@@ -139,14 +140,29 @@ public final class ManageSieve implements Extension {
 
     private Reply put(Named request, Scripts scripts, Responder out) {
         Optional<String> error = language.refusal(request.script());
-        return error.isPresent()
-                ? Reply.no(error.get())
-                : scripts.change(scripts.present().put(request.name(), request.script()));
+        if (error.isPresent()) {
+            return Reply.no(error.get());
+        }
+        Optional<Reply> warning = warning(request.script(), scripts);
+        Reply stored = scripts.change(scripts.present().put(request.name(), request.script()));
+        return warning.orElse(stored);
+    }
+
+    /** RFC 5804 §1.3 */
+    private Optional<Reply> warning(String script, Scripts scripts) {
+        try {
+            return language.warning(script, scripts.account()::maySendAs)
+                    .map(it -> Reply.ok(ScriptCode.WARNINGS, it));
+        } catch (MailException _) {
+            return Optional
+                    .empty(); // the directory cannot be asked now; each delivery checks again
+        }
     }
 
     private Reply check(String script, Scripts scripts, Responder out) {
         return language.refusal(script)
                 .<Reply>map(Reply::no)
+                .or(() -> warning(script, scripts))
                 .orElseGet(() -> Reply.ok("The script is valid"));
     }
 

@@ -12,6 +12,7 @@ record ScriptCode(String name) implements ResponseCode {
     static final ScriptCode MAX_SIZE = new ScriptCode("QUOTA/MAXSIZE");
     static final ScriptCode NONEXISTENT = new ScriptCode("NONEXISTENT");
     static final ScriptCode TRY_LATER = new ScriptCode("TRYLATER");
+    static final ScriptCode WARNINGS = new ScriptCode("WARNINGS");
 
     @Override
     public void writeTo(ResponseWriter out) {

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -50,6 +51,11 @@ class ManageSieveTest {
 
     /** Scripts end with a semicolon. */
     private record Language() implements ScriptLanguage {
+        @Override
+        public Optional<String> warning(String script, Predicate<String> maySendAs) {
+            return Optional.empty();
+        }
+
         @Override
         public List<String> optionalGlobalScripts(String script) {
             return List.of();

@@ -10,6 +10,7 @@ import java.util.List;
  * @param before the scripts for all users that run first, in their order
  * @param after those that run last
  * @param environment its address of the MTA is replaced for each message
+ * @param allowsAnySender whether users' scripts may send under addresses that are not theirs
  * @param zone that of dates for which a script names none
  */
 public record FilterConfig(
@@ -17,6 +18,7 @@ public record FilterConfig(
         List<Script> after,
         Environment environment,
         RedirectSender redirectSender,
+        boolean allowsAnySender,
         ZoneId zone) {
     public FilterConfig {
         before = List.copyOf(before);

@@ -3,7 +3,6 @@ package io.culver.lmtp.filter;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.culver.lmtp.filter.FailureNotice.Kind;
-import io.culver.lmtp.relay.AutomaticReply;
 import io.culver.model.Flags;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -49,6 +48,7 @@ final class FilteredDelivery {
     private final Outcome outcome;
     private final String deliveryId;
     private final RecipientActions actions;
+    private final OutgoingMail outgoing;
     private final RecentReplies replies;
     private final Clock clock;
     private final FailureNotice notice = new FailureNotice();
@@ -66,6 +66,7 @@ final class FilteredDelivery {
             Outcome outcome,
             String deliveryId,
             RecipientActions actions,
+            OutgoingMail outgoing,
             RecentReplies replies,
             Clock clock) {
         this.account = account;
@@ -73,6 +74,7 @@ final class FilteredDelivery {
         this.outcome = outcome;
         this.deliveryId = deliveryId;
         this.actions = actions;
+        this.outgoing = outgoing;
         this.replies = replies;
         this.clock = clock;
     }
@@ -121,7 +123,7 @@ final class FilteredDelivery {
         List<Action.Redirect> accepted = new ArrayList<>();
         // The relay still has the envelope that it got last, so that one is sent first.
         for (Action.Redirect redirect : redirects.reversed()) {
-            if (isRelayed(redirect, () -> actions.offer(redirect.address(), redirect.header()))) {
+            if (isRelayed(redirect, () -> outgoing.offer(redirect))) {
                 accepted.addFirst(redirect);
             }
         }
@@ -154,7 +156,7 @@ final class FilteredDelivery {
     }
 
     private void redirect(Action.Redirect redirect) {
-        if (!isRelayed(redirect, () -> actions.redirect(redirect.address(), redirect.header()))) {
+        if (!isRelayed(redirect, () -> outgoing.redirect(redirect))) {
             keepUnchanged();
             return;
         }
@@ -198,7 +200,7 @@ final class FilteredDelivery {
     private void reply(Action.Reply reply) {
         if (replies.begin(keyInProcess(reply), reply.interval(), clock.instant())
                 && isFirst(reply)) {
-            actions.replyLater(Replies.of(reply, delivery), failure -> notReplied(reply, failure));
+            outgoing.replyLater(reply, delivery, failure -> notReplied(reply, failure));
         }
     }
 
@@ -252,14 +254,14 @@ final class FilteredDelivery {
     }
 
     private void send(Notification notification) {
-        String id = actions.id() + "." + outcome.actions().indexOf(notification.action());
-        actions.notifyLater(
-                NotificationMessage.of(
-                        notification.action(),
-                        notification.recipient(),
-                        delivery,
-                        ZonedDateTime.now(clock),
-                        id),
+        Action.Notify action = notification.action();
+        String to = notification.recipient();
+        String id = actions.id() + "." + outcome.actions().indexOf(action);
+        ZonedDateTime now = ZonedDateTime.now(clock);
+        outgoing.notifyLater(
+                action,
+                to,
+                from -> NotificationMessage.of(action, from, to, delivery, now, id),
                 failure -> notNotified(notification, failure));
     }
 
@@ -285,17 +287,9 @@ final class FilteredDelivery {
                 reject.isProtocol()
                         || delivery.sender().isEmpty()
                         || US_ASCII.newEncoder().canEncode(reject.reason());
-        return !isForMta && succeeds(() -> actions.reply(rejection(reject)))
+        return !isForMta && succeeds(() -> outgoing.reject(reject, delivery))
                 ? new FilterResult.Accepted()
                 : new FilterResult.Refused(reject.reason());
-    }
-
-    private AutomaticReply rejection(Action.Reject reject) {
-        return RejectionNotice.of(
-                reject.reason(),
-                delivery.sender(),
-                delivery.recipient(),
-                Replies.references(delivery));
     }
 
     private void failed(Action action, Kind kind, String what, RuntimeException failure) {

@@ -5,6 +5,7 @@ import static java.time.format.DateTimeFormatter.RFC_1123_DATE_TIME;
 
 import io.culver.lmtp.relay.Relay;
 import io.culver.lmtp.store.ShortContent;
+import io.culver.mime.SenderFields.Author;
 import io.culver.model.DomainSpelling;
 import io.culver.model.sieve.MailLines;
 import io.culver.sieve.delivery.Action;
@@ -13,7 +14,6 @@ import io.culver.sieve.language.MailAddress;
 import java.time.ZonedDateTime;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -32,11 +32,12 @@ final class NotificationMessage {
      */
     static Relay.Forward of(
             Action.Notify notification,
+            Author from,
             String recipient,
             Delivery delivery,
             ZonedDateTime now,
             String id) {
-        String header = header(notification, delivery.recipient(), now, id);
+        String header = header(notification, from, delivery.recipient(), now, id);
         return new Relay.Forward(
                 delivery.sender().isEmpty() ? "" : delivery.recipient(),
                 recipient,
@@ -45,18 +46,15 @@ final class NotificationMessage {
     }
 
     private static String header(
-            Action.Notify notification, String owner, ZonedDateTime now, String id) {
-        Optional<MailAddress> from = MailAddress.parse(notification.from());
+            Action.Notify notification, Author from, String owner, ZonedDateTime now, String id) {
+
         String domain = MailAddress.ofEnvelope(ascii(owner)).domain();
         return "Auto-Submitted: auto-notified; owner-email=\"%s\"\r\n"
                         .formatted(ascii(owner).replaceAll("[\"\\\\]", "\\\\$0"))
                 + MailLines.field("Date", RFC_1123_DATE_TIME.format(now))
                 + "Message-ID: <%s@%s>\r\n"
                         .formatted(id, domain.isEmpty() ? "culver.invalid" : domain)
-                + MailLines.addressField(
-                        "From",
-                        from.isPresent() ? MailAddress.displayName(notification.from()) : "",
-                        ascii(from.map(MailAddress::toString).orElse(notification.from())))
+                + MailLines.addressField("From", from.name(), ascii(from.address()))
                 + addresses("To", notification.to())
                 + addresses("Cc", notification.cc())
                 + notification.fields().stream()

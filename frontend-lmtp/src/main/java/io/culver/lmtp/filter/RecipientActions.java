@@ -2,9 +2,6 @@ package io.culver.lmtp.filter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.culver.lmtp.relay.AutomaticReply;
-import io.culver.lmtp.relay.Outbox;
-import io.culver.lmtp.relay.Relay;
 import io.culver.lmtp.store.Arrival;
 import io.culver.lmtp.store.Content;
 import io.culver.lmtp.store.EditedContent;
@@ -32,13 +29,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The calls to store and relay for one message of one recipient. Methods throw if they fail. A
- * {@code header} replaces the message's own, including the blank line.
+ * The calls to the store for one message of one recipient. Methods throw if they fail. A {@code
+ * header} replaces the message's own, including the blank line.
  */
 final class RecipientActions {
     private static final Logger log = LoggerFactory.getLogger(RecipientActions.class);
@@ -46,31 +42,16 @@ final class RecipientActions {
     private final Arrival mail;
     private final ParsedMessage message;
     private final MailStore store;
-    private final Relay.Connection relay;
-    private final Outbox outbox;
-    private final RedirectSender redirectSender;
-
-    /** By address: the relay gets the same one for the offer and for the redirect. */
-    private final Map<String, Relay.Forward> forwards = new HashMap<>();
 
     /** By the edited header: copies with the same octets are one email. */
     private final Map<Optional<RawText>, FiledMessage> filed = new HashMap<>();
 
     private boolean hasStored;
 
-    RecipientActions(
-            Arrival mail,
-            ParsedMessage message,
-            MailStore store,
-            Relay.Connection relay,
-            Outbox outbox,
-            RedirectSender redirectSender) {
+    RecipientActions(Arrival mail, ParsedMessage message, MailStore store) {
         this.mail = mail;
         this.message = message;
         this.store = store;
-        this.relay = relay;
-        this.outbox = outbox;
-        this.redirectSender = redirectSender;
     }
 
     private AccountId account() {
@@ -117,27 +98,8 @@ final class RecipientActions {
         store.create(account(), mailbox, use);
     }
 
-    /** Checks that the relay accepts a {@link #redirect}, and fails like that. Sends nothing. */
-    void offer(String address, Optional<RawText> header) {
-        relay.offer(forward(address, header));
-    }
-
-    void redirect(String address, Optional<RawText> header) {
-        relay.forward(forward(address, header));
-    }
-
-    private Relay.Forward forward(String address, Optional<RawText> header) {
-        return forwards.computeIfAbsent(
-                address,
-                _ -> {
-                    byte[] original = originalHeader();
-                    requireNoLoopByGroup(address, original);
-                    return ForwardedMessage.of(mail, address, original, header, redirectSender);
-                });
-    }
-
     /** Otherwise n users who redirect to their own group would make n! copies. */
-    private void requireNoLoopByGroup(String address, byte[] header) {
+    void requireNoLoopByGroup(String address, byte[] header) {
         Set<String> earlier = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         earlier.addAll(ForwardedMessage.redirectedBy(header));
         if (!earlier.isEmpty() && store.expand(address).stream().anyMatch(earlier::contains)) {
@@ -146,35 +108,12 @@ final class RecipientActions {
         }
     }
 
-    private byte[] originalHeader() {
+    byte[] originalHeader() {
         try (InputStream octets = mail.message().open()) {
             return octets.readNBytes(headerLength());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    void reply(AutomaticReply reply) {
-        relay.reply(reply);
-    }
-
-    /**
-     * Sends a reply without waiting for the relay.
-     *
-     * @param ifFailed may run on another thread, after the delivery. It can still store notices and
-     *     remember ids, but cannot read the message
-     */
-    void replyLater(AutomaticReply reply, Consumer<RuntimeException> ifFailed) {
-        outbox.replyLater(account(), reply, ifFailed);
-    }
-
-    /** As {@link #replyLater}. The log has each notification, to trace abuse. RFC 5435 §8 */
-    void notifyLater(Relay.Forward notification, Consumer<RuntimeException> ifFailed) {
-        log.atInfo()
-                .addKeyValue(LogFacts.ACCOUNT, account())
-                .addKeyValue("to", notification.recipient())
-                .log("Sieve script sends a notification");
-        outbox.forwardLater(account(), notification, ifFailed);
     }
 
     /** Stores a message to the user in INBOX. Simultaneous deliveries store one for each key. */

@@ -2,10 +2,10 @@ package io.culver.lmtp.filter;
 
 import io.culver.lmtp.relay.AutomaticReply;
 import io.culver.mime.HeaderBlock;
+import io.culver.mime.SenderFields.Author;
 import io.culver.model.RawText;
 import io.culver.sieve.delivery.Action;
 import io.culver.sieve.delivery.Delivery;
-import io.culver.sieve.language.MailAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,16 +22,18 @@ final class Replies {
 
     private Replies() {}
 
-    static AutomaticReply of(Action.Reply reply, Delivery delivery) {
-        Optional<MailAddress> from = MailAddress.parse(reply.from());
+    /**
+     * @param references as {@link #references} returns them
+     */
+    static AutomaticReply of(Action.Reply reply, Author from, List<String> references) {
         return new AutomaticReply(
                 reply.to(),
-                from.map(MailAddress::toString).orElse(reply.from()),
-                from.isPresent() ? MailAddress.displayName(reply.from()) : "",
+                from.address(),
+                from.name(),
                 reply.subject(),
                 reply.text(),
                 reply.isMime(),
-                references(delivery));
+                references);
     }
 
     /** The value of References in a reply to this message. RFC 5322 §3.6.4 */

@@ -167,9 +167,7 @@ public final class SieveFilter implements AutoCloseable {
         ExecutorService threads = account.script().isEmpty() ? globalThreads : ownThreads;
         String id = mail.isQueued() ? mail.id().toString() : "";
         try (Relay.Connection relay = outbox.connection(mail.recipient().account(), leaveSlot)) {
-            var actions =
-                    new RecipientActions(
-                            mail, message, store, relay, outbox, config.redirectSender());
+            var actions = new RecipientActions(mail, message, store);
             Lock turn = turns.get(Math.floorMod(mail.recipient().account().hashCode(), TURNS));
             Outcome outcome;
             turn.lock();
@@ -182,8 +180,14 @@ public final class SieveFilter implements AutoCloseable {
             } finally {
                 turn.unlock();
             }
+            var senders = new ScriptSenders(mail, outcome, store, config.allowsAnySender());
+            var outgoing =
+                    new OutgoingMail(
+                            mail, actions, senders, relay, outbox, config.redirectSender());
             FilterResult result =
-                    new FilteredDelivery(recipient, delivery, outcome, id, actions, replies, clock)
+                    new FilteredDelivery(
+                                    recipient, delivery, outcome, id, actions, outgoing, replies,
+                                    clock)
                             .deliver();
             if (!actions.hasStored()) {
                 note(mail, message, reason(outcome));
@@ -222,7 +226,8 @@ public final class SieveFilter implements AutoCloseable {
                 List.of(Action.Store.unchanged(account.mailbox())),
                 Set.of(),
                 List.of(),
-                Optional.of(failure));
+                Optional.of(failure),
+                Optional.empty());
     }
 
     private static <T> T run(

@@ -228,4 +228,18 @@ public final class GrpcMailStore implements MailStore {
     public void note(AccountId account, Undelivered mail) {
         UndeliveredCalls.note(nodes, account, mail);
     }
+
+    @Override
+    public boolean maySend(AccountId account, String own, String address) {
+        return senders().allows(account, () -> loginOf(account, own), address);
+    }
+
+    @Override
+    public Optional<LoginName> loginOf(AccountId account, String own) {
+        return Owners.nameOf(own).flatMap(it -> senders().loginOf(account, it.value()));
+    }
+
+    private SenderCalls senders() {
+        return new SenderCalls(nodes, calls);
+    }
 }

@@ -13,7 +13,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,26 +57,30 @@ public final class Outbox implements AutoCloseable {
         return new DeliveryConnection(account, leaveSlot);
     }
 
-    /** Sends a reply on another thread. */
+    /** Makes and sends a reply on another thread. */
     public void replyLater(
-            AccountId account, AutomaticReply reply, Consumer<RuntimeException> ifFailed) {
-        later(account, connection -> connection.reply(reply), ifFailed);
-    }
-
-    /** Sends a message that is in memory on another thread. */
-    public void forwardLater(
-            AccountId account, Relay.Forward mail, Consumer<RuntimeException> ifFailed) {
-        later(account, connection -> connection.forward(mail), ifFailed);
-    }
-
-    private void later(
             AccountId account,
-            Consumer<Relay.Connection> step,
+            Supplier<AutomaticReply> reply,
+            Consumer<RuntimeException> ifFailed) {
+        later(account, reply, Relay.Connection::reply, ifFailed);
+    }
+
+    /** Makes and sends a short message on another thread. */
+    public void forwardLater(
+            AccountId account, Supplier<Relay.Forward> mail, Consumer<RuntimeException> ifFailed) {
+        later(account, mail, Relay.Connection::forward, ifFailed);
+    }
+
+    private <T> void later(
+            AccountId account,
+            Supplier<T> mail,
+            BiConsumer<Relay.Connection, T> step,
             Consumer<RuntimeException> ifFailed) {
         Runnable sending =
                 () -> {
                     try {
-                        send(account, () -> now(step));
+                        T made = mail.get();
+                        send(account, () -> now(made, step));
                     } catch (RuntimeException failure) {
                         ifFailed.accept(failure);
                     }
@@ -86,9 +92,9 @@ public final class Outbox implements AutoCloseable {
         }
     }
 
-    private void now(Consumer<Relay.Connection> step) {
+    private <T> void now(T mail, BiConsumer<Relay.Connection, T> step) {
         try (Relay.Connection connection = relay.connect()) {
-            step.accept(connection);
+            step.accept(connection, mail);
         }
     }
 

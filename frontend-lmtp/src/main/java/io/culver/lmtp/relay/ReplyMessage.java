@@ -8,6 +8,7 @@ import io.culver.model.MailException;
 import io.culver.model.PortableAddresses;
 import io.culver.model.sieve.MailLines;
 import jakarta.activation.DataHandler;
+import jakarta.mail.Header;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
 import jakarta.mail.Part;
@@ -20,11 +21,13 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Writes an automatic reply as a message. RFC 5230 §5 */
 final class ReplyMessage {
@@ -35,6 +38,9 @@ final class ReplyMessage {
     private static final String[] OWN = {
         "From", "To", "Subject", "Auto-Submitted", "In-Reply-To", "References", "Message-ID"
     };
+
+    private static final Pattern HARMLESS =
+            Pattern.compile("(?i)(?!sender\\z|resent-|return-path\\z)[!-9;-~]++");
 
     /** How a MIME entity begins. Any other text would end up in the header, unseen. */
     private static final Pattern ENTITY = Pattern.compile("[!-9;-~]++[ \\t]*+:|\\r?\\n");
@@ -53,7 +59,7 @@ final class ReplyMessage {
             MimeMessage body = body(reply);
             body.setHeader("Date", DATE.format(now.atOffset(ZoneOffset.UTC)));
             body.saveChanges();
-            body.writeTo(octets, OWN);
+            body.writeTo(octets, leftOut(body));
         } catch (MessagingException | IOException e) {
             throw new MailException(
                     MailError.CANNOT, "The reply is not valid MIME: " + e.getMessage());
@@ -119,5 +125,14 @@ final class ReplyMessage {
                     new DataHandler(new ByteArrayDataSource(part.getInputStream(), type)));
             part.setHeader("Content-Type", type);
         }
+    }
+
+    /** The entity names no sender, not even in a field that only some parsers take for one. */
+    private static String[] leftOut(MimeMessage body) throws MessagingException {
+        Stream<String> unsafe =
+                Collections.list(body.getAllHeaders()).stream()
+                        .map(Header::getName)
+                        .filter(HARMLESS.asMatchPredicate().negate());
+        return Stream.concat(Stream.of(OWN), unsafe).toArray(String[]::new);
     }
 }

@@ -82,4 +82,17 @@ public interface MailStore {
 
     /** Records that a message was not stored. Never fails. */
     void note(AccountId account, Undelivered mail);
+
+    /**
+     * Whether an account may send under an address.
+     *
+     * @param own an address for which it gets the mail
+     */
+    boolean maySend(AccountId account, String own, String address);
+
+    /**
+     * The main login name of an account, if it is known and the account gets the mail for this
+     * address.
+     */
+    Optional<LoginName> loginOf(AccountId account, String own);
 }

@@ -79,6 +79,7 @@ class FilteredDeliveryTest {
                             4,
                             RunLimits.STANDARD),
                     new RedirectSender.Original(),
+                    false,
                     ZoneOffset.UTC);
 
     private final Set<String> seen = new HashSet<>();
@@ -161,6 +162,16 @@ class FilteredDeliveryTest {
         @Override
         public void create(AccountId account, MailboxName mailbox, Optional<SpecialUse> use) {
             step("create " + mailbox);
+        }
+
+        @Override
+        public boolean maySend(AccountId account, String own, String address) {
+            return own.equals(address);
+        }
+
+        @Override
+        public Optional<LoginName> loginOf(AccountId account, String own) {
+            return Optional.empty();
         }
 
         @Override

@@ -88,7 +88,7 @@ class OutboxTest {
         List<RuntimeException> failures = new CopyOnWriteArrayList<>();
         try (var outbox = new Outbox(() -> new Mta(answers::acquireUninterruptibly), meters)) {
             for (int i = 0; i <= room; i++) {
-                outbox.replyLater(ACCOUNT, REPLY, failures::add);
+                outbox.replyLater(ACCOUNT, () -> REPLY, failures::add);
             }
             answers.release(room);
             eventually(() -> count("sent") == room);

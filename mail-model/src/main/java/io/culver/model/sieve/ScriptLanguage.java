@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The language of scripts, as the interpreter that filters mail knows it. */
 public interface ScriptLanguage {
@@ -25,6 +26,14 @@ public interface ScriptLanguage {
      * @param own all scripts of its user, by their names
      */
     Optional<String> failureAtDelivery(String script, Map<String, String> own);
+
+    /**
+     * What the user should know about a script without errors: it names a sender that is not
+     * theirs.
+     *
+     * @param maySendAs whether the user may send under an address
+     */
+    Optional<String> warning(String script, Predicate<String> maySendAs);
 
     /** The names of the server's scripts that a script without errors includes if they exist. */
     List<String> optionalGlobalScripts(String script);

@@ -1,5 +1,6 @@
 package io.culver.mailbox.grpc;
 
+import io.culver.accounts.directory.SenderRule;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
@@ -10,6 +11,8 @@ import io.culver.model.Undelivered;
 import io.culver.proto.AttemptCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.FiltersGrpc;
+import io.culver.proto.mailbox.v1.MaySendAsRequest;
+import io.culver.proto.mailbox.v1.MaySendAsResponse;
 import io.culver.proto.mailbox.v1.NoteUndeliveredRequest;
 import io.culver.proto.mailbox.v1.NoteUndeliveredResponse;
 import io.culver.proto.mailbox.v1.RememberRequest;
@@ -34,10 +37,15 @@ public final class FiltersGrpcService extends FiltersGrpc.FiltersImplBase {
 
     private final AccountOwners owners;
     private final BiConsumer<AccountId, Undelivered> undelivered;
+    private final SenderRule senders;
     private final Clock clock;
 
     public FiltersGrpcService(
-            AccountOwners owners, BiConsumer<AccountId, Undelivered> undelivered, Clock clock) {
+            AccountOwners owners,
+            BiConsumer<AccountId, Undelivered> undelivered,
+            SenderRule senders,
+            Clock clock) {
+        this.senders = senders;
         this.undelivered = undelivered;
         this.owners = owners;
         this.clock = clock;
@@ -82,5 +90,12 @@ public final class FiltersGrpcService extends FiltersGrpc.FiltersImplBase {
                 new Undelivered(
                         reason, request.getFrom(), request.getSubject(), request.getMessageId()));
         Unary.answer(response, NoteUndeliveredResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void maySendAs(MaySendAsRequest request, StreamObserver<MaySendAsResponse> response) {
+        boolean isAllowed =
+                senders.allows(IdCodec.accountId(request.getAccountId()), request.getAddress());
+        Unary.answer(response, MaySendAsResponse.newBuilder().setIsAllowed(isAllowed).build());
     }
 }

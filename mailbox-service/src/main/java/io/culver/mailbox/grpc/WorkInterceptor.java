@@ -89,6 +89,7 @@ public final class WorkInterceptor implements ServerInterceptor {
                     case "Changes/Vanished",
                             "JmapUsers/Upload",
                             "JmapUsers/ReadUpload",
+                            "Filters/MaySendAs",
                             "Directory/FindRecipient",
                             "Directory/ExpandGroup",
                             "Quotas/HasRoom" ->

@@ -1,6 +1,7 @@
 package io.culver.sieve.delivery;
 
 import io.culver.model.MailboxName;
+import io.culver.model.RawText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,9 +16,14 @@ import java.util.Set;
  *     succeeded
  * @param failure of the script that ran last. The actions are then those of the scripts before it,
  *     and keep the message
+ * @param edits absent if the user's script has not changed the header
  */
 public record Outcome(
-        List<Action> actions, Set<Action> global, List<SeenId> seen, Optional<Failure> failure) {
+        List<Action> actions,
+        Set<Action> global,
+        List<SeenId> seen,
+        Optional<Failure> failure,
+        Optional<Edits> edits) {
     public Outcome {
         actions = List.copyOf(actions);
         global = Set.copyOf(global);
@@ -40,4 +46,11 @@ public record Outcome(
      * @param globalScript the name of a script for all users; empty for the user's own
      */
     public record Failure(Optional<String> globalScript, RuntimeException cause) {}
+
+    /**
+     * The header before and after the user's own script.
+     *
+     * @param before absent if it was the message's own
+     */
+    public record Edits(Optional<RawText> before, RawText after) {}
 }

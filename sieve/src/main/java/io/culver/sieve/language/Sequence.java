@@ -1,5 +1,6 @@
 package io.culver.sieve.language;
 
+import io.culver.model.RawText;
 import io.culver.sieve.delivery.Account;
 import io.culver.sieve.delivery.Action;
 import io.culver.sieve.delivery.Delivery;
@@ -31,6 +32,8 @@ public final class Sequence {
     /** Whether {@link #kept} is among the actions only until the next script has run. */
     private boolean isProvisional = true;
 
+    private Optional<Outcome.Edits> edits = Optional.empty();
+
     public Sequence(Delivery delivery, Account account, Clock clock) {
         this.delivery = delivery;
         this.account = account;
@@ -54,7 +57,11 @@ public final class Sequence {
         Action.Store passed = kept.orElseThrow();
         try (var run = new Run(delivery, account, clock, header)) {
             run.actions().setFlags(passed.flags());
+            Optional<RawText> before = header.edited();
             script.run(run);
+            if (!isGlobal && !header.edited().equals(before)) {
+                edits = header.edited().map(after -> new Outcome.Edits(before, after));
+            }
             List<Action> chosen = run.actions().finish();
             if (isProvisional) {
                 actions.remove(passed);
@@ -104,6 +111,6 @@ public final class Sequence {
 
     /** The result of the scripts that have run. */
     public Outcome outcome(Optional<Outcome.Failure> failure) {
-        return new Outcome(actions, global, seen, failure);
+        return new Outcome(actions, global, seen, failure, edits);
     }
 }

@@ -226,7 +226,8 @@ final class RemoteImport {
     private static SieveLanguage language(AdministrationClient client) {
         try {
             return new SieveLanguage(
-                    new OperationsClient(client.channel()).run(new ShowSieveLimits()));
+                    new OperationsClient(client.channel()).run(new ShowSieveLimits()),
+                    true); // it gives no warnings
         } catch (MailException _) {
             return new SieveLanguage();
         }

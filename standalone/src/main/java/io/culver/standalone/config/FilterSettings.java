@@ -1,5 +1,6 @@
 package io.culver.standalone.config;
 
+import io.culver.sieve.SieveLanguage;
 import io.culver.sieve.delivery.RunLimits;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
@@ -12,6 +13,7 @@ public record FilterSettings(
         @Property(name = "culver.sieve.before") String before,
         @Property(name = "culver.sieve.after") String after,
         @Property(name = "culver.sieve.redirect-sender") String redirectSender,
+        @Property(name = "culver.sieve.any-sender") boolean anySender,
         @Property(name = "culver.sieve.notifications") int notifications,
         @Property(name = "culver.sieve.spam-header") String spamHeader,
         @Property(name = "culver.sieve.spam-score-max") double spamScoreMax,
@@ -49,5 +51,10 @@ public record FilterSettings(
                         "culver.sieve.redirects, which count among culver.sieve.actions,",
                         redirects),
                 NumberRange.between(1, 64, "culver.sieve.body-mebibytes", bodyMebibytes) << 20);
+    }
+
+    /** Sieve, for the roles that only check scripts. */
+    public SieveLanguage language() {
+        return new SieveLanguage(limits(), anySender);
     }
 }

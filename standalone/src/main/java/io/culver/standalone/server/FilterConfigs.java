@@ -56,6 +56,7 @@ final class FilterConfigs {
                         notifications,
                         settings.limits()),
                 redirectSender(settings.redirectSender()),
+                settings.anySender(),
                 settings.zone());
     }
 

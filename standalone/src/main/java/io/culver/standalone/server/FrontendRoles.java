@@ -9,7 +9,6 @@ import io.culver.lmtp.LmtpFrontend;
 import io.culver.lmtp.relay.Relay;
 import io.culver.model.OpId;
 import io.culver.proto.routing.Nodes;
-import io.culver.sieve.SieveLanguage;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.netty.SharedTransport;
 import java.io.IOException;
@@ -75,10 +74,7 @@ final class FrontendRoles {
             InetSocketAddress address =
                     Addresses.of(
                             "culver.sieve", settings.imap().address(), settings.sieve().port());
-            scripts =
-                    Optional.of(
-                            started.serveScripts(
-                                    address, new SieveLanguage(settings.filters().limits())));
+            scripts = Optional.of(started.serveScripts(address, settings.filters().language()));
             scripts.ifPresent(it -> process.listens("managesieve", it));
         }
     }

@@ -9,7 +9,6 @@ import io.culver.jmap.OauthDiscovery;
 import io.culver.model.BindFailure;
 import io.culver.model.DataSize;
 import io.culver.model.HeapShare;
-import io.culver.sieve.SieveLanguage;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.JmapSettings;
 import io.culver.standalone.config.Settings;
@@ -62,7 +61,7 @@ final class JmapPort {
                                         logins,
                                         jmap.checkedUrl(),
                                         oauth,
-                                        new SieveLanguage(settings.filters().limits()),
+                                        settings.filters().language(),
                                         largestMessage,
                                         process.clock(),
                                         process.random(),

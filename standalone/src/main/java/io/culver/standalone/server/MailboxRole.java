@@ -27,7 +27,6 @@ import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.ProbeService;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.trust.ProcessRole;
-import io.culver.sieve.SieveLanguage;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.AdministrationFiles;
 import io.culver.standalone.config.ConfigurationException;
@@ -210,7 +209,7 @@ final class MailboxRole {
                 settings.http().outsideAddresses(),
                 settings.throttle().limits(),
                 settings.accounts().passwordRules(),
-                new SieveLanguage(settings.filters().limits()),
+                settings.filters().language(),
                 new RelaySetting(submissionRelay(), settings.jmap().checkedRecipients()),
                 new SitePort(process).config(),
                 settings.console().config(settings.setup().servers()),

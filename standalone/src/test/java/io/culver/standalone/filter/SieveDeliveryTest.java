@@ -176,7 +176,22 @@ class SieveDeliveryTest {
         }
     }
 
+    /** RFC 5804 §1.3 */
+    @Test
+    void warnsOfASenderThatIsNotTheUsers() throws IOException {
+        Commands.output(0, "account", "alias", "ada", "ada@example.org", "--data=" + data);
+        String script = "require \"vacation\"; vacation :from \"%s@example.org\" \"Away\";";
+        activate(
+                script.formatted("bob"),
+                "OK (WARNINGS) \"The user may not send as bob@example.org.");
+        activate(script.formatted("ada"), "OK \"Done\"");
+    }
+
     private void activate(String script) throws IOException {
+        activate(script, "OK");
+    }
+
+    private void activate(String script, String replyToPut) throws IOException {
         String login = "\0ada\0" + Commands.PASSWORD;
         try (var sieve = new LmtpClient(server.scripts().orElseThrow())) {
             while (!sieve.reply().startsWith("OK ")) {}
@@ -187,12 +202,7 @@ class SieveDeliveryTest {
                     """
                             .formatted(Base64.getEncoder().encodeToString(login.getBytes(UTF_8))));
             sieve.send("PUTSCRIPT \"main\" {" + script.length() + "+}\r\n" + script + "\r\n");
-            sieve.play(
-                    """
-                    S: OK
-                    C: SETACTIVE "main"
-                    S: OK
-                    """);
+            sieve.play("S: " + replyToPut + "\nC: SETACTIVE \"main\"\nS: OK");
         }
     }
 

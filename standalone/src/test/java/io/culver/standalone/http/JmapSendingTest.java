@@ -77,6 +77,7 @@ class JmapSendingTest extends SendingFixture {
                     From: ADA~Resent-From: boss@example.org~To: b@x | forbiddenFrom
                     From: ADA~from: boss@example.org~To: b@x | invalidEmail from
                     From: ADA (boss@example.org)~To: b@x | invalidEmail header:From
+                    From: (") boss@example.org (") <ADA>~To: b@x | invalidEmail header:From
                     From: ADA~From : boss@example.org~To: b@x | invalidEmail headers
                     From: ADA~To: b@x~no field~Bcc: c@x | invalidEmail headers
                     To: b@x | invalidEmail from

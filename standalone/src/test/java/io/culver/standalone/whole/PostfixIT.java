@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mime.SenderFields;
 import io.culver.model.LoginName;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.ScriptText;
@@ -18,12 +19,17 @@ import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.Postfix;
 import io.culver.testkit.net.SmtpSink;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.InternetHeaders;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -102,6 +108,62 @@ class PostfixIT {
                     outside.accepted().stream()
                             .map(mail -> mail.mail() + " " + mail.rcpt())
                             .collect(Collectors.toSet()));
+        }
+    }
+
+    /** The second parser is that of Jakarta Mail. */
+    @Test
+    void noScriptSendsInAColleaguesName()
+            throws IOException, InterruptedException, MessagingException {
+        try (var outside = new SmtpSink(0, "8BITMIME");
+                Postfix postfix = page.startPostfix(outside);
+                CulverServer _ = page.startCulver(postfix, Map.of())) {
+            List.of(PostfixPage.ADA, "eve@example.org").forEach(page::addAccount);
+            activate(
+                    "eve@example.org",
+                    """
+                    require ["vacation", "enotify", "editheader"];
+                    vacation :from "Ada <ada@example.org>" :mime text:
+                    Sender : ada@example.org
+                    Resent-From: ada@example.org
+
+                    Away
+                    .
+                    ;
+                    notify :from "ada@example.org" "mailto:a@example.net";
+                    deleteheader "From";
+                    redirect "b@example.net";
+                    addheader "From" "(\\") ada@example.org (\\") <eve@example.org>";
+                    redirect "c@example.net";
+                    addheader "Sender" "ada";
+                    redirect "d@example.net";
+                    """);
+            try (LmtpClient stranger = postfix.connect()) {
+                stranger.play("C: XCLIENT ADDR=192.0.2.1\nS: 220\nC: HELO mx.example.com\nS: 250");
+                byte[] message =
+                        "From: eve@example.org\r\nTo: eve@example.org\r\n\r\n"
+                                .getBytes(StandardCharsets.US_ASCII);
+                assertTrue(stranger.deliver("eve@example.org", message).startsWith("250"));
+            }
+            eventually(() -> outside.accepted().size() == 5);
+            for (SmtpSink.Mail mail : outside.accepted()) {
+                var header =
+                        new InternetHeaders(
+                                new ByteArrayInputStream(
+                                        mail.text().getBytes(StandardCharsets.UTF_8)));
+                String senders =
+                        SenderFields.NAMES.stream()
+                                .map(it -> header.getHeader(it, ","))
+                                .filter(Objects::nonNull)
+                                .collect(Collectors.joining(","));
+                assertEquals(
+                        List.of("eve@example.org"),
+                        Stream.of(InternetAddress.parseHeader(senders, false))
+                                .map(InternetAddress::getAddress)
+                                .toList(),
+                        mail::text);
+                assertFalse(mail.text().contains("ada@"), mail::text);
+            }
         }
     }
 

@@ -12,7 +12,6 @@ import io.culver.model.MailException;
 import io.culver.model.login.Identity;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -85,16 +84,8 @@ public record SendingRights(
                                                 && it.terms().access().sendsMail()));
     }
 
-    /** In any case, but not with letters that only become the user's when a name is normalized. */
+    /** See {@link SenderRule}. */
     public boolean allows(Identity login, String address) {
-        LoginName name;
-        try {
-            name = new LoginName(address);
-        } catch (IllegalArgumentException _) {
-            return false;
-        }
-        return address.indexOf('@') > 0
-                && name.value().equals(address.toLowerCase(Locale.ROOT))
-                && rule.allows(login.account(), name);
+        return rule.allows(login.account(), address);
     }
 }

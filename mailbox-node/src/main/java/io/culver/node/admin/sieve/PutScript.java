@@ -1,5 +1,6 @@
 package io.culver.node.admin.sieve;
 
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptName;
@@ -26,10 +27,15 @@ public record PutScript(
         @Argument(label = "SCRIPT", text = "The name of the script.") ScriptName name,
         @Argument(label = "FILE", text = "The script, in UTF-8.") ScriptText script,
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
-        implements Operation<SieveTopic, Operation.Done> {
+        implements Operation<SieveTopic, PutScript.Stored> {
+
+    /**
+     * @param warning present if the script names a sender under which its user may not send
+     */
+    public record Stored(Optional<String> warning) {}
 
     @Override
-    public Done run(Call<SieveTopic> on) {
+    public Stored run(Call<SieveTopic> on) {
         var scripts = new StoredScripts(on, account);
         String text = SieveText.valid(script);
         on.topic()
@@ -38,10 +44,15 @@ public record PutScript(
                         on.caller(),
                         on.accounts().names().entry(account),
                         presentPassword); // a script can forward
+        AccountId user = on.accounts().names().entry(account).account();
+        Optional<String> warning =
+                on.topic().language().warning(text, it -> on.topic().senders().allows(user, it));
         scripts.change(it -> it.put(name, text));
-        return new Done();
+        return new Stored(warning);
     }
 
     @Override
-    public void print(Done done, Output out) {}
+    public void print(Stored stored, Output out) {
+        stored.warning().ifPresent(out::note);
+    }
 }

@@ -1,6 +1,7 @@
 package io.culver.node.admin.sieve;
 
 import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.directory.SenderRule;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.owner.AccountOwners;
@@ -21,6 +22,7 @@ public record SieveTopic(
         Clock clock,
         OwnPassword ownPassword,
         SieveLanguage language,
+        SenderRule senders,
         RelaySetting relay)
         implements Topic {
     public static final Commands<SieveTopic> COMMANDS =
@@ -60,6 +62,7 @@ public record SieveTopic(
                 core.node().clock(),
                 access.ownPassword(),
                 language,
+                core.accounts().recipients().senderRule(),
                 relay);
     }
 }

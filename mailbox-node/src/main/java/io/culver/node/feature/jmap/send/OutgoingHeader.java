@@ -1,10 +1,8 @@
 package io.culver.node.feature.jmap.send;
 
-import io.culver.mime.AddressList;
 import io.culver.mime.Charsets;
-import io.culver.mime.HeaderBlock;
-import io.culver.mime.HeaderField;
-import io.culver.model.Address;
+import io.culver.mime.SenderFields;
+import io.culver.mime.SenderFields.Author;
 import io.culver.model.PortableAddresses;
 import io.culver.model.RawText;
 import io.culver.model.email.SetError;
@@ -23,9 +21,6 @@ import java.util.stream.Stream;
 final class OutgoingHeader {
     /** Postfix cuts a field at 100 KiB. */
     static final int OCTETS = 256 << 10;
-
-    /** Each is looked up in the directory. */
-    private static final int SENDERS = 20;
 
     private static final Pattern END = Pattern.compile("(?<=\\n)\\r?\\n");
     private static final Pattern FIELD = Pattern.compile("[!-9;-~]++:[^\\r\\x00]*+");
@@ -75,56 +70,62 @@ final class OutgoingHeader {
                 .toList();
     }
 
-    private List<String> addresses(String name) {
+    private List<Author> authors(String name) {
         return values(name).stream()
-                .flatMap(it ->
-                        AddressList.of(
-                                new HeaderBlock(List.of(new HeaderField(name, new RawText(it)))),
-                                name)
-                                .stream())
-                .flatMap(it ->
-                        switch (it) {
-                            case Address.Group group -> group.members().stream();
-                            case Address.Mailbox one -> Stream.of(one);
-                        })
-                .map(AddressList::specOf)
+                .flatMap(it -> SenderFields.authors(new RawText(it)).stream())
                 .toList();
+    }
+
+    private List<String> addresses(String name) {
+        return authors(name).stream().map(Author::address).toList();
     }
 
     /** All who are named as having written or sent the message. */
     List<String> senders() {
-        List<String> all = new ArrayList<>();
-        for (String name : List.of("From", "Sender", "Resent-From", "Resent-Sender")) {
+        List<Author> all = new ArrayList<>();
+        for (String name : SenderFields.NAMES) {
             long signs = values(name).stream().mapToLong(OutgoingHeader::unquotedSigns).sum();
-            if (signs > addresses(name).size()) {
+            if (signs > authors(name).size()) {
                 throw invalid(
                         "header:" + name,
                         name + " has an @ that is neither quoted nor part of an address");
             }
-            all.addAll(addresses(name));
+            all.addAll(authors(name));
         }
-        if (all.size() > SENDERS) {
-            throw invalid("from", "The email names more than " + SENDERS + " authors and senders");
+        if (all.size() > SenderFields.ADDRESSES_MAX) {
+            throw invalid(
+                    "from",
+                    "The email names more than "
+                            + SenderFields.ADDRESSES_MAX
+                            + " authors and senders");
         }
-        return all.stream().distinct().toList();
+        if (!all.stream().allMatch(Author::isPlain)) {
+            throw new SetError(
+                    "forbiddenFrom", "From or Sender has something that is no plain address");
+        }
+        return all.stream().map(Author::address).distinct().toList();
     }
 
     /**
-     * Counts the @ outside of quoted strings. A quotation mark that is never closed quotes nothing.
+     * Counts the @ outside of quoted strings. A quotation mark quotes nothing if it is in a
+     * comment, or is never closed.
      */
     private static long unquotedSigns(String value) {
         long signs = 0;
         long inQuotes = -1;
+        int comments = 0;
         for (int at = 0; at < value.length(); at++) {
-            char next = value.charAt(at);
-            if (next == '"') {
-                inQuotes = inQuotes < 0 ? 0 : -1;
-            } else if (next == '@' && inQuotes < 0) {
-                signs++;
-            } else if (next == '@') {
-                inQuotes++;
-            } else if (next == '\\' && inQuotes >= 0) {
-                at++;
+            boolean isQuoted = inQuotes >= 0;
+            switch (value.charAt(at)) {
+                case '"' -> inQuotes = isQuoted || comments > 0 ? -1 : 0;
+                case '(' -> comments += isQuoted ? 0 : 1;
+                case ')' -> comments -= isQuoted || comments == 0 ? 0 : 1;
+                case '\\' -> at += isQuoted ? 1 : 0;
+                case '@' -> {
+                    inQuotes += isQuoted ? 1 : 0;
+                    signs += isQuoted ? 0 : 1;
+                }
+                default -> {}
             }
         }
         return signs + Math.max(0, inQuotes);
@@ -142,12 +143,22 @@ final class OutgoingHeader {
                 .orElse(field);
     }
 
-    /** Without Bcc, and with A-labels. RFC 8621 §7.5 */
+    /** Without Bcc, with A-labels, and with the {@link #senders} written anew. RFC 8621 §7.5 */
     RawText forRelay() {
         return new RawText(
                 fields.stream()
                         .filter(it -> !isNamed(it, "Bcc") && !isNamed(it, "Resent-Bcc"))
-                        .map(it -> portable(it).replace("\n", "\r\n") + "\r\n")
+                        .map(OutgoingHeader::forRelay)
                         .collect(Collectors.joining()));
+    }
+
+    private static String forRelay(String field) {
+        for (String name : SenderFields.NAMES) {
+            if (isNamed(field, name)) {
+                var value = new RawText(field.substring(name.length() + 1).replace("\n", ""));
+                return SenderFields.written(name, SenderFields.authors(value)).octets();
+            }
+        }
+        return portable(field).replace("\n", "\r\n") + "\r\n";
     }
 }
