@@ -89,4 +89,12 @@ public record AnnotationName(String value) implements Comparable<AnnotationName>
     public String toString() {
         return value;
     }
+
+    /**
+     * Whether Culver keeps a mark of its own under this name. Users' identities and the order of
+     * their mailboxes are no marks.
+     */
+    public boolean isMark() {
+        return value.matches("/(private|shared)/vendor/culver/(?!identity/|sort-order$).*");
+    }
 }

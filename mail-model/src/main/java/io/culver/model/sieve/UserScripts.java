@@ -225,4 +225,9 @@ public record UserScripts(
     public static boolean areStoredIn(AnnotationName name) {
         return name.equals(ACTIVE) || name.value().startsWith(SCRIPTS);
     }
+
+    /** Whether an annotation holds a script, or the name of the active one. */
+    public static boolean isStoredIn(AnnotationName name) {
+        return name.value().startsWith(TOP) && !name.value().startsWith(TOP + "seen/");
+    }
 }

@@ -132,7 +132,7 @@ public final class Decider {
                             new Change.EmailIdsReserved(
                                     new EmailId(state.nextEmail().value()), it.count()));
             case Request.SetQuota it -> setQuota(state, it);
-            case Request.SetMetadata it -> new MetadataDecisions(state).set(it);
+            case Request.SetMetadata it -> new MetadataDecisions(state).set(it, actor);
             case Request.SetAcl it -> new AclDecisions(state).set(it);
             case Request.RememberIds it -> new MetadataDecisions(state).remember(it);
             case Request.Planned _ -> new Decision.Nothing(new Answer.Done(state.seq()));

@@ -2,6 +2,7 @@ package io.culver.mailbox.domain;
 
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.model.Actor;
 import io.culver.model.AnnotationName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -33,7 +34,7 @@ final class MetadataDecisions {
         this.state = state;
     }
 
-    Decision set(Request.SetMetadata request) {
+    Decision set(Request.SetMetadata request, Actor actor) {
         SortedMap<AnnotationName, Optional<Octets>> requested = new TreeMap<>(request.values());
         if (!requested.keySet().stream().allMatch(AnnotationName::canHaveValue)) {
             throw new MailException(MailError.INVALID, "Invalid annotation name");
@@ -55,6 +56,9 @@ final class MetadataDecisions {
         requested.keySet().remove(AnnotationName.SPECIAL_USE);
         var values = mailbox.annotations().differences(requested);
         requireFits(mailbox.annotations(), values);
+        if (actor instanceof Actor.Guest) {
+            requireRoomForGuests(mailbox.annotations().shared(), values);
+        }
         return values.isEmpty() && newUse.isEmpty()
                 ? new Decision.Nothing(new Answer.Done(state.seq()))
                 : new Decision.Write(
@@ -113,6 +117,22 @@ final class MetadataDecisions {
             throw MailboxLimit.ANNOTATIONS.refusal();
         }
         requireRoom(state, more);
+    }
+
+    /** Guests write only shared annotations of mailboxes. The rest of the room is the owner's. */
+    private void requireRoomForGuests(
+            Annotations before, SortedMap<AnnotationName, Optional<Octets>> changes) {
+        Annotations after = before.with(changes);
+        long more = after.octets() - before.octets();
+        long used =
+                state.mailboxes().stream()
+                        .mapToLong(it -> it.annotations().shared().octets())
+                        .sum();
+        int count = after.values().size();
+        if ((more > 0 && used + more > MailboxLimits.GUESTS_ANNOTATIONS_OCTETS)
+                || (count > before.values().size() && count > MailboxLimits.GUESTS_ANNOTATIONS)) {
+            throw MailboxLimit.ANNOTATIONS.refusal();
+        }
     }
 
     /** Refuses if the annotations of the account may not grow by {@code more} octets. */

@@ -99,6 +99,15 @@ public final class MailboxLimits {
     /** All annotations of an account, names and values: every checkpoint writes them. */
     public static final long ALL_ANNOTATIONS_OCTETS = 3L << 20;
 
+    /**
+     * The shared annotations of all mailboxes, beyond which guests cannot add any. The owner's
+     * scripts can take 2 MiB.
+     */
+    public static final long GUESTS_ANNOTATIONS_OCTETS = 256 << 10;
+
+    /** The same for the number on one mailbox. */
+    public static final int GUESTS_ANNOTATIONS = ANNOTATIONS / 2;
+
     /** Messages of a segment, a part of a mailbox: a change copies each segment that it affects. */
     public static final int SEGMENT_ROWS = 1024;
 

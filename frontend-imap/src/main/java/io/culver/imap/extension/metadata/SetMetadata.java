@@ -13,7 +13,6 @@ import io.culver.model.AnnotationName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
-import io.culver.model.NameForm;
 import io.culver.model.Octets;
 import io.culver.model.RawText;
 import io.culver.model.SpecialUse;
@@ -63,8 +62,7 @@ final class SetMetadata implements Command.Authenticated<SetMetadata.Request> {
 
     @Override
     public Reply run(Request request, State.LoggedIn state, Responder out) {
-        if (request.values().containsKey(AnnotationName.SHARED_ACCOUNT)
-                || request.values().containsKey(NameForm.ANNOTATION)) {
+        if (request.values().keySet().stream().anyMatch(AnnotationName::isMark)) {
             return Reply.no(Code.NOPERM, "Only operators can set this");
         }
         if (request.values()
