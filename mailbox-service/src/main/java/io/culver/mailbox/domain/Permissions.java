@@ -228,6 +228,7 @@ public final class Permissions {
             case Request.RenameMailbox it -> {
                 require(it.from(), Right.DELETE);
                 requireOnParent(it.to());
+                requireBelow(it.from());
                 if (it.from().isInbox()) {
                     throw denied(); // its messages would get the rights of another mailbox
                 }
@@ -284,6 +285,19 @@ public final class Permissions {
     /** Fails with {@code NO_SUCH_TARGET} unless the user may add messages to this mailbox. */
     public void requireTarget(MailboxName name) {
         require(state.mailbox(name), MessageDecisions::noSuchTarget, Right.INSERT);
+    }
+
+    /**
+     * The mailboxes below a renamed one move along. A filter would create them again, with the
+     * rights of their parent, so their next mail would be open to whoever has moved them.
+     */
+    private void requireBelow(MailboxName top) {
+        for (MailboxName name : state.namesBelow(top)) {
+            Rights rights = rightsOn(state.requireMailbox(name));
+            if (!rights.contains(Right.LOOKUP) || !rights.contains(Right.DELETE)) {
+                throw denied();
+            }
+        }
     }
 
     /** Checks the nearest mailbox above a new one. RFC 4314 §4 */
