@@ -24,11 +24,12 @@
             @for(var it : page.users())
                 @template.part.removable(v, t.name(it), Link.to("/groups/remove", "group", group, "removed", it), it.value(), v.administers(RemoveFromGroup.class))
             @endfor
-            @if(group.isPresent() && page.users().isEmpty() && page.next().isEmpty() && !v.form().has("after"))
+            @if(page.hiddenUsers() > 0)<li class="list-group-item">${t.text("groups.others")}</li>@endif
+            @if(group.isPresent() && page.users().isEmpty() && page.hiddenUsers() == 0 && page.next().isEmpty() && !v.form().has("after"))
                 @template.part.removable(v, t.say("groups.abandoned"), Link.to("/groups/delete", "group", group), null, v.administers(DeleteGroup.class), "groups.delete")
             @endif
         </ul>
-        @if(page.groups().isEmpty() && page.abandoned().isEmpty() && page.users().isEmpty())@template.part.empty(v, "sharing.none")@endif
+        @if(page.groups().isEmpty() && page.abandoned().isEmpty() && page.users().isEmpty() && page.hiddenUsers() == 0)@template.part.empty(v, "sharing.none")@endif
         @template.part.more(v, page.next(), Link.to("/groups", "group", group))
     </div>
     @if(v.administers(AddToGroup.class))

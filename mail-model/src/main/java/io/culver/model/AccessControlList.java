@@ -2,6 +2,7 @@ package io.culver.model;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The rights of other users on a mailbox. The owner has all rights, and no entry. RFC 4314 §2
@@ -37,6 +38,7 @@ public record AccessControlList(List<AclEntry> entries) {
     /** A user with unknown groups may be in each group that is denied something. */
     private static boolean concerns(AclEntry entry, Actor.Guest guest) {
         return entry.identifier().includes(guest)
+                || entry.deniedName().filter(guest.names()::contains).isPresent()
                 || (entry.isNegative()
                         && entry.identifier() instanceof AclIdentifier.Group
                         && guest.groups().contains(GroupName.UNKNOWN));
@@ -60,6 +62,27 @@ public record AccessControlList(List<AclEntry> entries) {
                 .orElse(Rights.NONE);
     }
 
+    /**
+     * The identifier of the entry that a change for this one concerns. A name that nobody has any
+     * more still stands for the user who got rights under it.
+     */
+    public AclIdentifier identifierFor(AclIdentifier named, boolean isNegative) {
+        List<AclIdentifier> existing =
+                entries.stream()
+                        .filter(it -> it.isNegative() == isNegative)
+                        .map(AclEntry::identifier)
+                        .toList();
+        AclIdentifier spelled = named.spelledAsIn(existing);
+        boolean isNobody =
+                !isNegative
+                        && spelled instanceof AclIdentifier.User user
+                        && user.account().isEmpty();
+        return existing.stream()
+                .filter(it -> isNobody && it.name().equals(spelled.name()))
+                .findFirst()
+                .orElse(spelled);
+    }
+
     /** With this entry instead of the one with the same name, or without it if it is empty. */
     public AccessControlList with(AclEntry entry) {
         List<AclEntry> others = new ArrayList<>(entries);
@@ -68,5 +91,10 @@ public record AccessControlList(List<AclEntry> entries) {
             others.add(entry);
         }
         return new AccessControlList(others);
+    }
+
+    /** See {@link AclEntry#deniedName}. */
+    public Stream<LoginName> deniedNames() {
+        return entries.stream().flatMap(it -> it.deniedName().stream());
     }
 }

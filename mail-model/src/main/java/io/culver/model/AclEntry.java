@@ -1,5 +1,7 @@
 package io.culver.model;
 
+import java.util.Optional;
+
 /**
  * An entry of an access control list. RFC 4314 §2
  *
@@ -12,5 +14,17 @@ public record AclEntry(AclIdentifier identifier, boolean isNegative, Rights righ
     /** The identifier as clients write it, such as {@code -fred}. It identifies the entry. */
     public String name() {
         return (isNegative ? NEGATIVE : "") + identifier.name();
+    }
+
+    /**
+     * The name in a negative entry that was made while nobody had it. The entry applies to whoever
+     * has that name.
+     */
+    public Optional<LoginName> deniedName() {
+        return isNegative
+                        && identifier instanceof AclIdentifier.User(var login, var account)
+                        && account.isEmpty()
+                ? Optional.of(login)
+                : Optional.empty();
     }
 }

@@ -32,18 +32,37 @@ public sealed interface AclIdentifier {
     }
 
     /**
-     * This identifier as an existing entry spells it, if that is about the same user or group.
+     * This identifier as an existing entry has it, if that is about the same user or group.
      *
      * @param existing the identifiers of a list
      */
     default AclIdentifier spelledAsIn(List<AclIdentifier> existing) {
-        return new LoginName(name())
-                .spellings().stream()
-                        .flatMap(spelling ->
-                                existing.stream().filter(it -> it.name().equals(spelling.value())))
-                        .findFirst()
-                        .map(this::spelledAs)
-                        .orElse(this);
+        if (existing.contains(this)) {
+            return this;
+        }
+        return existing.stream()
+                .filter(this::hasAccountOf)
+                .findFirst()
+                .orElseGet(() -> namedAsIn(existing));
+    }
+
+    private AclIdentifier namedAsIn(List<AclIdentifier> existing) {
+        for (LoginName spelling : new LoginName(name()).spellings()) {
+            for (AclIdentifier it : existing) {
+                if (it.name().equals(spelling.value())) {
+                    return spelledAs(it);
+                }
+            }
+        }
+        return this;
+    }
+
+    /** Whether both are one account, under whatever names. */
+    default boolean hasAccountOf(AclIdentifier other) {
+        return this instanceof User(_, var account)
+                && other instanceof User(_, var its)
+                && account.isPresent()
+                && account.equals(its);
     }
 
     /** Two accounts may have the two spellings of a name. */

@@ -8,7 +8,8 @@ public sealed interface Actor {
     default boolean isSameAs(Actor other) {
         return switch (this) {
             case Owner _ -> other instanceof Owner;
-            case Guest(var user, _) -> other instanceof Guest(var that, _) && user.equals(that);
+            case Guest(var user, _, _) ->
+                    other instanceof Guest(var that, _, _) && user.equals(that);
         };
     }
 
@@ -19,10 +20,18 @@ public sealed interface Actor {
      * The user of another account, who has the rights that they or their groups were given.
      *
      * @param groups at the time of the call
+     * @param names those of the account's {@linkplain AclEntry#deniedName denied names} that are
+     *     the user's
      */
-    record Guest(AccountId account, Set<GroupName> groups) implements Actor {
+    record Guest(AccountId account, Set<GroupName> groups, Set<LoginName> names) implements Actor {
         public Guest {
             groups = Set.copyOf(groups);
+            names = Set.copyOf(names);
+        }
+
+        /** A user whom no entry denies anything by name alone. */
+        public Guest(AccountId account, Set<GroupName> groups) {
+            this(account, groups, Set.of());
         }
 
         /** A user without groups, or whose groups are irrelevant. */

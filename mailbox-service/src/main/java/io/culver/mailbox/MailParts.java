@@ -73,7 +73,7 @@ public record MailParts(
         ExecutorService threads = node.threads().calls();
         var notices = new NewMailNotices(textSearch::advance, node.threads().notices());
         var lives = new AccountLives(owners, store.uidls(), node.random());
-        var identifiers = new AclIdentifiers(accounts.store(), threads);
+        var identifiers = new AclIdentifiers(accounts.store(), accounts.names(), threads);
         new MovedAway(accounts.store().registry(), store.accountLog(), lives)
                 .watch(accounts.accounts().deletion());
         return new MailParts(
@@ -106,15 +106,20 @@ public record MailParts(
     List<BindableService> services(
             NodeEnvironment node,
             MailboxServiceConfig config,
-            Groups groups,
+            AccountService accounts,
             Watches watches,
             CoreHooks hooks) {
+        Groups groups = accounts.accounts().groups();
         ExecutorService threads = node.threads().calls();
-        var shared = new SharedListing(owners, node.peers()::belongsElsewhere, threads);
+        var shared = new SharedListing(owners, groups, node.peers()::belongsElsewhere, threads);
         List<BindableService> others =
                 List.of(
                         new MailboxesGrpcService(owners, identifiers, shared),
-                        new FiltersGrpcService(owners, hooks::undelivered, node.clock()),
+                        new FiltersGrpcService(
+                                owners,
+                                hooks::undelivered,
+                                accounts.recipients().senderRule(),
+                                node.clock()),
                         new MaildropsGrpcService(owners, groups, uidls, node.streaming()),
                         new QuotasGrpcService(owners),
                         new ChangesGrpcService(

@@ -149,9 +149,7 @@ public final class MailboxService implements AutoCloseable {
         accounts = newAccounts(store, identities, indexCopies);
         mail = MailParts.of(node, store, accounts, owners, textSearch, indexCopies, config);
 
-        var all =
-                new ArrayList<>(
-                        mail.services(node, config, accounts.accounts().groups(), watches, hooks));
+        var all = new ArrayList<>(mail.services(node, config, accounts, watches, hooks));
         all.addAll(accounts.forNodes());
         all.add(
                 new SweepingGrpcService(

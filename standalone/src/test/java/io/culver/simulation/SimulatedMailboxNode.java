@@ -178,7 +178,8 @@ final class SimulatedMailboxNode implements AutoCloseable {
                 new MailboxesGrpcService(
                         owners,
                         new AclIdentifiers(store.accounts(), threads),
-                        new SharedListing(owners, _ -> false, threads)),
+                        new SharedListing(
+                                owners, new Groups(store.accounts()), _ -> false, threads)),
                 new MessagesGrpcService(owners, groups, messages, streaming),
                 new ChangesGrpcService(owners, groups, watches, (_, _) -> false, threads));
     }

@@ -2,17 +2,21 @@ package io.culver.accounts.directory;
 
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.limits.DomainLimits;
+import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.NameList;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.SharingRecords;
+import io.culver.model.AccessControlList;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.DomainName;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
+import io.culver.storage.Parallel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -41,17 +45,22 @@ public final class Groups {
     /** Of the index of all groups: 100,000 rows each are three million groups. */
     private static final int SECTIONS = 32;
 
+    /** Of one account. Each call of a guest reads them. */
+    private static final int DENIED_NAMES = 200;
+
     /** For {@link #replace}: no group's rights, and the negative ones of all. */
     public static final Set<GroupName> UNSTATED = Set.of(new GroupName("(unstated)"));
 
     private final AccountNames names;
     private final SharingRecords records;
     private final Registry registry;
+    private final AccountDirectory directory;
 
     public Groups(AccountStore store) {
         this.names = new AccountNames(store);
         this.records = store.sharing();
         this.registry = store.registry();
+        this.directory = store.directory();
     }
 
     /** The id under which a user has a record for each of their groups. */
@@ -77,8 +86,40 @@ public final class Groups {
     public Actor withGroups(Actor actor) {
         return switch (actor) {
             case Actor.Owner owner -> owner;
-            case Actor.Guest(var user, _) -> new Actor.Guest(user, of(user));
+            case Actor.Guest(var user, _, _) -> new Actor.Guest(user, of(user));
         };
+    }
+
+    /**
+     * The user with those of the names in these lists that are denied something and are theirs.
+     * Reads each such name. Those beyond a limit count as everybody's.
+     */
+    public Actor withNames(Actor actor, Stream<AccessControlList> lists) {
+        return actor instanceof Actor.Guest guest ? withNames(guest, lists) : actor;
+    }
+
+    /** As {@link #withNames(Actor, Stream)}. */
+    public Actor.Guest withNames(Actor.Guest guest, Stream<AccessControlList> lists) {
+        List<LoginName> denied =
+                lists.flatMap(AccessControlList::deniedNames)
+                        .distinct()
+                        .sorted(Comparator.comparing(LoginName::value))
+                        .toList();
+        if (denied.isEmpty()) {
+            return guest;
+        }
+        List<LoginName> read = denied.subList(0, Math.min(denied.size(), DENIED_NAMES));
+        Set<LoginName> own = new HashSet<>(denied.subList(read.size(), denied.size()));
+        Parallel.map(
+                        DomainLimits.AT_ONCE,
+                        read,
+                        name ->
+                                directory
+                                        .findQuickly(name)
+                                        .filter(it -> it.account().equals(guest.account()))
+                                        .map(_ -> name))
+                .forEach(it -> it.ifPresent(own::add));
+        return new Actor.Guest(guest.account(), guest.groups(), own);
     }
 
     /** The groups of a user in all spellings, by one read. */

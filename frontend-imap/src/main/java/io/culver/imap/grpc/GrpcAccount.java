@@ -104,6 +104,11 @@ final class GrpcAccount implements Account {
     }
 
     @Override
+    public boolean maySendAs(String address) {
+        return new GrpcAcls(account).maySendAs(address);
+    }
+
+    @Override
     public AccountId id() {
         return view.use().account();
     }
@@ -292,8 +297,8 @@ final class GrpcAccount implements Account {
     }
 
     @Override
-    public void setAcl(MailboxName mailbox, String identifier, RightsChange change) {
-        new GrpcAcls(account).set(mailbox, ownerOf(mailbox), identifier, change);
+    public Optional<String> setAcl(MailboxName mailbox, String identifier, RightsChange change) {
+        return new GrpcAcls(account).set(mailbox, ownerOf(mailbox), identifier, change);
     }
 
     @Override

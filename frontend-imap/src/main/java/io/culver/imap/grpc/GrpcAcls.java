@@ -5,10 +5,14 @@ import io.culver.model.MailboxName;
 import io.culver.model.Rights;
 import io.culver.model.RightsChange;
 import io.culver.proto.AclCodec;
+import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.Calls;
 import io.culver.proto.mailbox.v1.AclRequest;
+import io.culver.proto.mailbox.v1.FiltersGrpc;
+import io.culver.proto.mailbox.v1.MaySendAsRequest;
 import io.culver.proto.mailbox.v1.MyRightsRequest;
 import io.culver.proto.mailbox.v1.SetAclRequest;
+import java.util.Optional;
 
 /** Reads and changes the access control lists of an account's mailboxes. RFC 4314 */
 final class GrpcAcls {
@@ -44,7 +48,8 @@ final class GrpcAcls {
      *
      * @param owner the login name of the account's own user
      */
-    void set(MailboxName mailbox, String owner, String identifier, RightsChange change) {
+    Optional<String> set(
+            MailboxName mailbox, String owner, String identifier, RightsChange change) {
         var request =
                 SetAclRequest.newBuilder()
                         .setAccountId(account.id())
@@ -54,6 +59,21 @@ final class GrpcAcls {
         AclCodec.encode(change, request);
         Calls calls = account.calls();
         // The response does not say whether anything changed.
-        calls.change(request, it -> account.mailboxes().setAcl(it.build()), _ -> false);
+        String left =
+                calls.change(request, it -> account.mailboxes().setAcl(it.build()), _ -> false)
+                        .getLeft();
+        return Optional.of(left).filter(it -> !it.isEmpty());
+    }
+
+    boolean maySendAs(String address) {
+        var request =
+                MaySendAsRequest.newBuilder()
+                        .setAccountId(account.id())
+                        .setAddress(address)
+                        .build();
+        var filters = FiltersGrpc.newBlockingStub(account.channel());
+        return account.calls()
+                .read(() -> Calls.within(CallLimits.CALL, filters).maySendAs(request))
+                .getIsAllowed();
     }
 }

@@ -123,6 +123,11 @@ final class JoinedAccount implements Account {
     }
 
     @Override
+    public boolean maySendAs(String address) {
+        return own.maySendAs(address);
+    }
+
+    @Override
     public Identity identity() {
         return own.identity();
     }
@@ -325,8 +330,8 @@ final class JoinedAccount implements Account {
     }
 
     @Override
-    public void setAcl(MailboxName mailbox, String identifier, RightsChange change) {
-        of(mailbox).setAcl(mailbox, identifier, change);
+    public Optional<String> setAcl(MailboxName mailbox, String identifier, RightsChange change) {
+        return of(mailbox).setAcl(mailbox, identifier, change);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.culver.imap.wire.ResponseWriter;
 
 /** The response codes without arguments. RFC 9051 §7.1, RFC 5530 §3 */
 public enum Code implements ResponseCode {
+    ALERT,
     ALREADYEXISTS,
     AUTHENTICATIONFAILED,
     AUTHORIZATIONFAILED,

@@ -6,6 +6,7 @@ import io.culver.model.AccountNews;
 import io.culver.model.AnnotationName;
 import io.culver.model.GroupName;
 import io.culver.model.ListedMailbox;
+import io.culver.model.MailException;
 import io.culver.model.MailboxBranch;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
@@ -15,6 +16,7 @@ import io.culver.model.NameForm;
 import io.culver.model.Octets;
 import io.culver.model.OpId;
 import io.culver.model.Quota;
+import io.culver.model.Right;
 import io.culver.model.Rights;
 import io.culver.model.RightsChange;
 import io.culver.model.SearchCriteria;
@@ -38,6 +40,9 @@ public interface Account {
 
     /** Who has logged in. */
     Identity identity();
+
+    /** Whether the user may send mail under an address. */
+    boolean maySendAs(String address);
 
     /**
      * Renews the login until it is closed.
@@ -151,6 +156,19 @@ public interface Account {
     /** The user's rights on a mailbox. Fails with NO_SUCH_MAILBOX. RFC 4314 §3.5 */
     Rights rights(MailboxName mailbox);
 
+    /**
+     * Whether the user may learn the UIDs of a mailbox, which count its mail. Never fails. RFC 4315
+     * §3
+     */
+    default boolean showsUids(MailboxName mailbox) {
+        try {
+            return MailboxNamespace.of(mailbox) == MailboxNamespace.PERSONAL
+                    || rights(mailbox).contains(Right.READ);
+        } catch (MailException _) {
+            return false;
+        }
+    }
+
     /** The groups that the user is in. */
     Set<GroupName> groups();
 
@@ -166,8 +184,9 @@ public interface Account {
      *
      * @param identifier a login name, {@code anyone} or {@code $group}, with a dash before it for
      *     negative rights
+     * @return a sentence if the user keeps access that the change seems to take away
      */
-    void setAcl(MailboxName mailbox, String identifier, RightsChange change);
+    Optional<String> setAcl(MailboxName mailbox, String identifier, RightsChange change);
 
     /** Begins an upload. Any of its steps may fail with NO_SUCH_TARGET or OVER_QUOTA. */
     AppendSession append(MailboxName target);

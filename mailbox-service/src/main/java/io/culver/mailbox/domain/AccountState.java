@@ -2,6 +2,7 @@ package io.culver.mailbox.domain;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.model.AccessControlList;
 import io.culver.model.AnnotationName;
 import io.culver.model.EmailId;
 import io.culver.model.ListedMailbox;
@@ -209,6 +210,11 @@ public final class AccountState {
     /** The annotations of the account itself, which IMAP calls server annotations. RFC 5464 §3.1 */
     public Annotations annotations() {
         return annotations;
+    }
+
+    /** Those of all mailboxes. */
+    public Stream<AccessControlList> acls() {
+        return mailboxes.values().stream().map(MailboxState::acl);
     }
 
     /** The size of all annotations, including those of mailboxes. */

@@ -7,6 +7,7 @@ import io.culver.model.AclEntry;
 import io.culver.model.AclIdentifier;
 import io.culver.model.MailException;
 import io.culver.model.Rights;
+import java.util.Optional;
 import java.util.Set;
 
 /** Decides requests for rights. Refuses by throwing {@link MailException}. RFC 4314 §3.1 */
@@ -20,14 +21,14 @@ final class AclDecisions {
     Decision set(Request.SetAcl request) {
         MailboxState mailbox = state.requireMailbox(request.mailbox());
         AccessControlList before = mailbox.acl();
-        AclIdentifier identifier =
-                request.identifier()
-                        .spelledAsIn(
-                                before.entries().stream()
-                                        .filter(it -> it.isNegative() == request.isNegative())
-                                        .map(AclEntry::identifier)
-                                        .toList());
+        AclIdentifier identifier = before.identifierFor(request.identifier(), request.isNegative());
         Rights present = before.rightsIn(identifier, request.isNegative());
+        if (request.isNegative() && identifier instanceof AclIdentifier.User(var login, _)) {
+            // A denial by name alone has applied to this user, too.
+            present =
+                    present.plus(
+                            before.rightsIn(new AclIdentifier.User(login, Optional.empty()), true));
+        }
         Rights next = request.change().applyTo(present);
         AclEntry entry = new AclEntry(identifier, request.isNegative(), next);
         AccessControlList after = before.with(entry);

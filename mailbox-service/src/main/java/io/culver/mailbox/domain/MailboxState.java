@@ -177,7 +177,7 @@ public record MailboxState(
 
     /** The mailbox as a user sees it: with their own \Seen, if each has one. */
     public MailboxState as(Actor actor) {
-        return actor instanceof Actor.Guest(var user, _) && ownSeen.isPresent()
+        return actor instanceof Actor.Guest(var user, _, _) && ownSeen.isPresent()
                 ? with(messages.withSeen(ownSeen.get().of(user)))
                 : this;
     }
@@ -199,7 +199,7 @@ public record MailboxState(
 
     /** Makes \Seen of new messages that of the user who added them, if each has their own. */
     private MailboxState claimSeen(UidSet added, Stamp stamp) {
-        if (ownSeen.isEmpty() || !(stamp.actor() instanceof Actor.Guest(var user, _))) {
+        if (ownSeen.isEmpty() || !(stamp.actor() instanceof Actor.Guest(var user, _, _))) {
             return this;
         }
         UidSet seen = messages.seen().intersect(added);
@@ -259,7 +259,7 @@ public record MailboxState(
     }
 
     MailboxState mark(UidSet uids, FlagChange change, Stamp stamp) {
-        return stamp.actor() instanceof Actor.Guest(var user, _) && ownSeen.isPresent()
+        return stamp.actor() instanceof Actor.Guest(var user, _, _) && ownSeen.isPresent()
                 ? mark(uids, change.exceptSeen(), stamp.seq()).markSeen(user, uids, change)
                 : mark(uids, change, stamp.seq());
     }

@@ -51,7 +51,12 @@ final class AccountAccess {
     /** The use of an account, for a change: it may be decided in a later state than is known. */
     AccountUse toChange(ByteString accountId) {
         AccountUse use = IdCodec.accountUse(accountId);
-        return new AccountUse(use.account(), groups.withGroups(use.actor()));
+        if (use.actor() instanceof Actor.Owner) {
+            return use;
+        }
+        AccountState outline = owners.owner(use.account()).currentOutline();
+        return new AccountUse(
+                use.account(), groups.withNames(groups.withGroups(use.actor()), outline.acls()));
     }
 
     /** What the user may do in this state of the account. */
@@ -64,7 +69,8 @@ final class AccountAccess {
         boolean needsGroups =
                 use.actor() instanceof Actor.Guest
                         && state.mailboxes().stream().anyMatch(it -> !it.acl().groups().isEmpty());
-        return new Permissions(state, needsGroups ? groups.withGroups(use.actor()) : use.actor());
+        Actor actor = needsGroups ? groups.withGroups(use.actor()) : use.actor();
+        return new Permissions(state, groups.withNames(actor, state.acls()));
     }
 
     /**

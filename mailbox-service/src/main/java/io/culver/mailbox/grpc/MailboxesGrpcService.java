@@ -31,6 +31,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.Origin;
 import io.culver.model.Right;
 import io.culver.model.Uid;
+import io.culver.model.sieve.UserScripts;
 import io.culver.proto.AclCodec;
 import io.culver.proto.AnnotationCodec;
 import io.culver.proto.IdCodec;
@@ -247,6 +248,13 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
                 new Request.SetMetadata(
                         AnnotationCodec.mailbox(request.getMailbox()),
                         AnnotationCodec.decodeChanges(request.getAnnotationsList()));
+        // Front ends before 0.7 pass marks on.
+        if (CallOrigin.current() instanceof Origin.Login
+                && change.values().keySet().stream()
+                        .anyMatch(it -> it.isMark() && !UserScripts.isStoredIn(it))) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED, "Users cannot set this annotation");
+        }
         execute(request.getAccountId(), request, change);
         if (change.mailbox().isEmpty()
                 && change.values().containsKey(AnnotationName.SHARED_ACCOUNT)) {
@@ -282,7 +290,10 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
                         .require(NameCodec.mailboxName(request.getName()), Right.ADMINISTER)
                         .acl();
         Unary.answer(
-                response, AclResponse.newBuilder().addAllEntries(AclCodec.encode(acl)).build());
+                response,
+                AclResponse.newBuilder()
+                        .addAllEntries(AclCodec.encode(identifiers.users().inForce(acl)))
+                        .build());
     }
 
     @Override
@@ -295,13 +306,24 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
         boolean isNegative = request.getIdentifier().startsWith(AclEntry.NEGATIVE);
         LoginName name = NameCodec.loginName(request.getIdentifier().substring(isNegative ? 1 : 0));
         AclIdentifier identifier = identifiers.find(owner, name);
+        var asked = new Request.SetAcl(mailbox, identifier, isNegative, AclCodec.decode(request));
+        AccountOwner account = access.withoutCheck(request.getAccountId());
         identifiers.change(
-                new Request.SetAcl(mailbox, identifier, isNegative, AclCodec.decode(request)),
-                owner,
+                asked,
+                account,
                 NameCodec.loginName(request.getOwner()),
                 state,
                 change -> execute(request.getAccountId(), request, change));
-        Unary.answer(response, SetAclResponse.getDefaultInstance());
+        var answer = SetAclResponse.newBuilder();
+        try {
+            AccountState after = account.cached();
+            identifiers
+                    .leftBy(asked, after, access.permissions(request.getAccountId(), after))
+                    .ifPresent(answer::setLeft);
+        } catch (MailException failure) {
+            throw failure.afterWrite();
+        }
+        Unary.answer(response, answer.build());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.culver.mailbox.sharing;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.accounts.directory.Groups;
+import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.directory.MailLifecycle;
 import io.culver.accounts.directory.NewNames;
 import io.culver.accounts.limits.AccountLimits;
@@ -11,15 +12,23 @@ import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.Permissions;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.owner.AccountOwner;
+import io.culver.model.AccessControlList;
 import io.culver.model.AccountId;
 import io.culver.model.AclEntry;
 import io.culver.model.AclIdentifier;
+import io.culver.model.Actor;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Right;
 import io.culver.model.Rights;
+import io.culver.model.RightsChange;
+import io.culver.model.login.PastNames;
 import io.culver.proto.log.AuditLine;
 import io.culver.storage.Parallel;
 import java.util.ArrayList;
@@ -41,6 +50,7 @@ public final class AclIdentifiers {
     private final SharingRecords sharing;
     private final Groups groups;
     private final Executor threads;
+    private final AclUsers users;
 
     /** The groups that users had last, so that one read usually finds all accounts. */
     private final Cache<AccountId, Set<GroupName>> lastGroups =
@@ -49,7 +59,20 @@ public final class AclIdentifiers {
     /**
      * @param threads run reads that block
      */
+    public AclIdentifiers(AccountStore store, LoginsByAccountId names, Executor threads) {
+        this(
+                store,
+                new AclUsers(store.directory(), it -> names.find(it).map(PastNames::current)),
+                threads);
+    }
+
+    /** For a store in which no account is renamed. */
     public AclIdentifiers(AccountStore store, Executor threads) {
+        this(store, new AclUsers(store.directory(), _ -> Optional.empty()), threads);
+    }
+
+    private AclIdentifiers(AccountStore store, AclUsers users, Executor threads) {
+        this.users = users;
         this.groups = new Groups(store);
         this.directory = store.directory();
         this.sharing = store.sharing();
@@ -65,6 +88,10 @@ public final class AclIdentifiers {
                         .distinct()
                         .toList();
         return new MailLifecycle.Shares(users, account.isSharedAccount());
+    }
+
+    public AclUsers users() {
+        return users;
     }
 
     /** Who is in which group. */
@@ -102,21 +129,24 @@ public final class AclIdentifiers {
     }
 
     /**
-     * Changes rights: records them first if they are given, and logs the change. Fails as {@link
-     * #record}.
+     * Changes the rights of a user under all their names: records them first if they are given, and
+     * logs the change. Fails as {@link #record}.
      *
      * @param execute executes the request in the owner's account
      */
     public void change(
-            Request.SetAcl request,
-            AccountId owner,
+            Request.SetAcl asked,
+            AccountOwner owner,
             LoginName login,
             AccountState state,
             Consumer<Request> execute) {
+        AccessControlList before = state.requireMailbox(asked.mailbox()).acl();
+        Request.SetAcl request = AclUsers.resolved(asked, before);
         if (!request.isNegative() && !request.change().applyTo(Rights.NONE).isEmpty()) {
-            record(request.identifier(), owner, login, state);
+            record(request.identifier(), owner.account(), login, state);
         }
-        execute.accept(request);
+        executeAll(owner, users.makingWay(request, before));
+        execute.accept(asked); // the same for a retry
         new AuditLine(null)
                 .event("iam", "set-acl", true)
                 .with("user.name", login.value())
@@ -125,6 +155,64 @@ public final class AclIdentifiers {
                         (request.isNegative() ? AclEntry.NEGATIVE : "")
                                 + request.identifier().name())
                 .log("Rights changed");
+        if (request.identifier() instanceof AclIdentifier.User) {
+            try {
+                owner.cached()
+                        .mailbox(request.mailbox())
+                        .ifPresent(it -> executeAll(owner, users.completing(request, it.acl())));
+            } catch (MailException failure) {
+                throw failure.afterWrite();
+            }
+        }
+    }
+
+    private static void executeAll(AccountOwner owner, List<Request> requests) {
+        if (!requests.isEmpty()) {
+            owner.executeTogether("rights", commit -> requests.forEach(commit::add));
+        }
+    }
+
+    /**
+     * What a user can still do after a request that takes rights away, as a sentence. Absent if
+     * they have lost these rights, also below the mailbox.
+     *
+     * @param state after the request
+     * @param caller what the caller may do: only mailboxes that they administer count
+     */
+    public Optional<String> leftBy(Request.SetAcl request, AccountState state, Permissions caller) {
+        Rights taken =
+                switch (request.change()) {
+                    case RightsChange.Add _ -> Rights.NONE;
+                    case RightsChange.Remove(var rights) -> rights;
+                    case RightsChange.Replace(var rights) -> Rights.ALL.minus(rights);
+                };
+        Optional<MailboxState> mailbox = state.mailbox(request.mailbox());
+        if (request.isNegative()
+                || mailbox.isEmpty()
+                || !(request.identifier() instanceof AclIdentifier.User(var name, var account))
+                || account.isEmpty()) {
+            return Optional.empty();
+        }
+        Actor user =
+                groups.withNames(groups.withGroups(new Actor.Guest(account.get())), state.acls());
+        Rights kept = mailbox.get().acl().rightsOf(user);
+        if (kept.containsAny(taken)) {
+            return Optional.of(
+                    "%s still has the rights %s, through a group or as anyone"
+                            .formatted(name, kept));
+        }
+        long below =
+                state.mailboxes().stream()
+                        .filter(it ->
+                                it.name().isBelow(request.mailbox())
+                                        && caller.rightsOn(it).contains(Right.ADMINISTER))
+                        .filter(it -> !it.acl().rightsOf(user).isEmpty())
+                        .count();
+        return kept.isEmpty() && below > 0
+                ? Optional.of(
+                        "%s still has rights on %s of the mailboxes below this one"
+                                .formatted(name, below))
+                : Optional.empty();
     }
 
     /**

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 /** Lists what accounts of this node share with a user, so that LIST need not call each of them. */
 public final class SharedListing {
     private final AccountOwners owners;
+    private final Groups groups;
     private final Predicate<AccountId> belongsElsewhere;
     private final Executor threads;
 
@@ -27,7 +28,11 @@ public final class SharedListing {
      * @param threads run reads that block
      */
     public SharedListing(
-            AccountOwners owners, Predicate<AccountId> belongsElsewhere, Executor threads) {
+            AccountOwners owners,
+            Groups groups,
+            Predicate<AccountId> belongsElsewhere,
+            Executor threads) {
+        this.groups = groups;
         this.owners = owners;
         this.belongsElsewhere = belongsElsewhere;
         this.threads = threads;
@@ -59,7 +64,8 @@ public final class SharedListing {
         }
         try {
             var state = owners.owner(owner.account()).current();
-            return new Listed(owner, Optional.of(new Permissions(state, actor).list()));
+            Actor named = groups.withNames(actor, state.acls());
+            return new Listed(owner, Optional.of(new Permissions(state, named).list()));
         } catch (MailException _) { // the call for the account returns the reason
             return new Listed(owner, Optional.empty());
         }

@@ -98,14 +98,15 @@ public final class SharingPage {
     }
 
     private static Response share(Visit visit, Grantee with, RightLetters rights) {
-        visit.run(
-                new ShareMailbox(
-                        visit.account(),
-                        visit.form().required("mailbox", MailboxName.class),
-                        with,
-                        rights,
-                        visit.form().proof()));
-        return visit.done("/sharing", "saved");
+        ShareMailbox.Changed changed =
+                visit.run(
+                        new ShareMailbox(
+                                visit.account(),
+                                visit.form().required("mailbox", MailboxName.class),
+                                with,
+                                rights,
+                                visit.form().proof()));
+        return visit.done("/sharing", changed.warning().isPresent() ? "access-left" : "saved");
     }
 
     private static Response showSender(Visit visit) {

@@ -9,6 +9,7 @@ import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.MailboxName;
 import io.culver.model.Rights;
 import io.culver.model.RightsChange;
+import java.util.Optional;
 
 /** DELETEACL: removes an identifier from a mailbox's ACL. RFC 4314 §3.2 */
 final class DeleteAcl implements Command.Authenticated<DeleteAcl.Request> {
@@ -29,11 +30,12 @@ final class DeleteAcl implements Command.Authenticated<DeleteAcl.Request> {
 
     @Override
     public Reply run(Request request, State.LoggedIn state, Responder out) {
-        state.account()
-                .setAcl(
-                        request.mailbox(),
-                        request.identifier().normal(),
-                        new RightsChange.Replace(Rights.NONE));
-        return Reply.ok("DELETEACL completed");
+        Optional<String> left =
+                state.account()
+                        .setAcl(
+                                request.mailbox(),
+                                request.identifier().normal(),
+                                new RightsChange.Replace(Rights.NONE));
+        return SetAcl.reply(left, "DELETEACL completed");
     }
 }

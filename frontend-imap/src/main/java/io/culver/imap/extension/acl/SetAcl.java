@@ -63,7 +63,17 @@ final class SetAcl implements Command.Authenticated<SetAcl.Request> {
                 return Reply.no(Code.NOPERM, "You are not in this group");
             }
         }
-        state.account().setAcl(request.mailbox(), identifier, request.change());
-        return Reply.ok("SETACL completed");
+        return reply(
+                state.account().setAcl(request.mailbox(), identifier, request.change()),
+                "SETACL completed");
+    }
+
+    /**
+     * Mail programs must show an alert. Its text is in ASCII for those before IMAP4rev2. RFC 9051
+     * §7.1
+     */
+    static Reply reply(Optional<String> left, String completed) {
+        return left.map(it -> Reply.ok(Code.ALERT, it.replaceAll("[^ -~]", "?")))
+                .orElseGet(() -> Reply.ok(completed));
     }
 }

@@ -2,6 +2,7 @@ package io.culver.node.admin.group;
 
 import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.NameList;
+import io.culver.model.AccountId;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.node.frame.access.Access;
@@ -40,12 +41,22 @@ public record ListGroups(
      * Either groups or users, in the order of their names.
      *
      * @param abandoned groups without users, whose next users get their shares or addresses
+     * @param hiddenUsers how many users of the group are outside the caller's domains
      */
     public record Page(
             List<GroupName> groups,
             List<LoginName> users,
             Optional<String> next,
-            List<GroupName> abandoned) {}
+            List<GroupName> abandoned,
+            long hiddenUsers) {
+        public Page(
+                List<GroupName> groups,
+                List<LoginName> users,
+                Optional<String> next,
+                List<GroupName> abandoned) {
+            this(groups, users, next, abandoned, 0);
+        }
+    }
 
     @Override
     public Audit audit() {
@@ -59,8 +70,14 @@ public record ListGroups(
         Predicate<LoginName> isWanted =
                 it -> access.has(on.caller(), it) && it.value().compareTo(after.orElse("")) > 0;
         if (group.isPresent()) {
+            Map<AccountId, LoginName> members = groups.accounts(group.get());
+            long hidden =
+                    members.entrySet().stream()
+                            .filter(it -> !access.has(on.caller(), it.getValue()))
+                            .filter(it -> on.directory().findDeletion(it.getKey()).isEmpty())
+                            .count();
             List<LoginName> users =
-                    groups.accounts(group.get()).entrySet().stream()
+                    members.entrySet().stream()
                             .filter(it -> isWanted.test(it.getValue()))
                             .sorted(Comparator.comparing(it -> it.getValue().value()))
                             // A deleted account stays in its groups, and another may have its name.
@@ -68,7 +85,7 @@ public record ListGroups(
                             .map(Map.Entry::getValue)
                             .limit(pageSize())
                             .toList();
-            return new Page(List.of(), users, next(users), List.of());
+            return new Page(List.of(), users, next(users), List.of(), hidden);
         }
         return pageOfGroups(on);
     }
@@ -121,6 +138,11 @@ public record ListGroups(
     public void print(Page page, Output out) {
         page.groups().forEach(it -> out.line("%s", it));
         page.users().forEach(it -> out.line("%s", it));
+        if (page.hiddenUsers() > 0) {
+            out.note(
+                    "Users outside your domains, who get its mail and shares, too: "
+                            + page.hiddenUsers());
+        }
         for (GroupName it : page.abandoned()) {
             out.note(it + " has no users, but keeps shares or addresses until 'group delete'");
         }

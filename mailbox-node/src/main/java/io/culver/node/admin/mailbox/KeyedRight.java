@@ -8,9 +8,11 @@ import io.culver.node.frame.api.Call;
 import io.culver.node.frame.audit.IdentityTargets;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -46,8 +48,9 @@ public record KeyedRight(String key, Optional<MailboxName> mailbox, Optional<Str
                             key(own.account() + " " + user), Optional.empty(), Optional.empty()),
                     () -> change.run(on));
         }
+        Function<MailboxState, List<Share>> lister = Share.lister(on);
         for (MailboxState mailbox : state.mailboxes()) {
-            for (Share it : Share.allOf(mailbox)) {
+            for (Share it : lister.apply(mailbox)) {
                 if (!it.negative() && isHidden.test(it.with().name())) {
                     var change = ShareMailbox.removal(account, mailbox.name(), it.with());
                     all.put(

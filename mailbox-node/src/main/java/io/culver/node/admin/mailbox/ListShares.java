@@ -2,10 +2,10 @@ package io.culver.node.admin.mailbox;
 
 import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.SharingRecords;
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Permissions;
 import io.culver.model.AccountId;
-import io.culver.model.AclIdentifier;
 import io.culver.model.Actor;
 import io.culver.model.ListedMailbox;
 import io.culver.model.LoginName;
@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /** Administrators of some domains do not get what other domains share with the account. */
 @Description(
@@ -69,9 +69,9 @@ public record ListShares(
                         page.put(key, entry);
                     }
                 };
-        Predicate<AclIdentifier.User> hasNewHolder = Share.newHoldersIn(on.directory());
+        Function<MailboxState, List<Share>> lister = Share.lister(on);
         for (MailboxState mailbox : own.current().mailboxes()) {
-            List<Share> shares = Share.allOf(mailbox, hasNewHolder);
+            List<Share> shares = lister.apply(mailbox);
             for (int i = 0; i < shares.size(); i++) {
                 // The key is shown, so it has no name that the caller may not see.
                 add.accept(
@@ -124,7 +124,9 @@ public record ListShares(
 
     private static List<ListedMailbox> listed(Call<MailboxTopic> on, AccountId owner, Actor guest) {
         try {
-            return new Permissions(on.topic().owners().owner(owner).currentOutline(), guest).list();
+            AccountState state = on.topic().owners().owner(owner).currentOutline();
+            return new Permissions(state, on.accounts().groups().withNames(guest, state.acls()))
+                    .list();
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
             return List.of(); // its record is left over

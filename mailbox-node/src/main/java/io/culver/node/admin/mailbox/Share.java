@@ -3,17 +3,20 @@ package io.culver.node.admin.mailbox;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.sharing.AclUsers;
 import io.culver.model.AccountId;
 import io.culver.model.AclEntry;
 import io.culver.model.AclIdentifier;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
+import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Output;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -29,21 +32,26 @@ public record Share(
         boolean negative,
         RightLetters rights,
         boolean nameHasNewHolder) {
-    static List<Share> allOf(MailboxState mailbox) {
-        return allOf(mailbox, _ -> false);
-    }
 
-    static List<Share> allOf(MailboxState mailbox, Predicate<AclIdentifier.User> hasNewHolder) {
-        return mailbox.acl().entries().stream()
-                .map(it -> of(mailbox.name(), it, hasNewHolder))
-                .toList();
+    /**
+     * Lists the entries of mailboxes, with the names that their users have now. Reads each name
+     * once.
+     */
+    static Function<MailboxState, List<Share>> lister(Call<MailboxTopic> on) {
+        Predicate<AclIdentifier.User> hasNewHolder = newHoldersIn(on.directory());
+        Map<AclIdentifier, AclIdentifier> known = new HashMap<>();
+        AclUsers users = on.topic().identifiers().users();
+        return mailbox ->
+                users.shown(mailbox.acl(), known).entries().stream()
+                        .map(it -> of(mailbox.name(), it, hasNewHolder))
+                        .toList();
     }
 
     /**
      * Finds entries whose name belongs to another account than their rights do. Reads each name
      * once.
      */
-    static Predicate<AclIdentifier.User> newHoldersIn(AccountDirectory directory) {
+    private static Predicate<AclIdentifier.User> newHoldersIn(AccountDirectory directory) {
         Map<LoginName, Optional<AccountId>> holders = new HashMap<>();
         return user -> {
             Optional<AccountId> holder =
@@ -73,7 +81,9 @@ public record Share(
                 whom instanceof AclIdentifier.Anyone,
                 entry.isNegative(),
                 RightLetters.of(entry.rights()),
-                whom instanceof AclIdentifier.User it && hasNewHolder.test(it));
+                whom instanceof AclIdentifier.User it
+                        && entry.deniedName().isEmpty()
+                        && hasNewHolder.test(it));
     }
 
     /** As {@link ShareMailbox} takes it. */

@@ -2,10 +2,13 @@ package io.culver.node.admin.mailbox;
 
 import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Permissions;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.model.AccountId;
 import io.culver.model.AclIdentifier;
+import io.culver.model.Actor;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -50,7 +53,12 @@ public record ShareMailbox(
                                         + " \"\" takes all.")
                 RightLetters rights,
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
-        implements Operation<MailboxTopic, Operation.Done> {
+        implements Operation<MailboxTopic, ShareMailbox.Changed> {
+
+    /**
+     * @param warning present if the user keeps access that the change seems to take away
+     */
+    public record Changed(Optional<String> warning) {}
 
     /** Takes all rights away. */
     public static ShareMailbox removal(LoginName account, MailboxName mailbox, Grantee with) {
@@ -58,7 +66,7 @@ public record ShareMailbox(
     }
 
     @Override
-    public Done run(Call<MailboxTopic> on) {
+    public Changed run(Call<MailboxTopic> on) {
         var mailboxes = new Mailboxes(on, account);
         AccountState state = mailboxes.current();
         state.requireMailbox(mailbox);
@@ -85,8 +93,11 @@ public record ShareMailbox(
                         identifier,
                         with.isNegative(),
                         new RightsChange.Replace(rights.rights()));
-        identifiers.change(request, mailboxes.account(), account, state, mailboxes::change);
-        return new Done();
+        AccountOwner owner = on.topic().owners().owner(mailboxes.account());
+        identifiers.change(request, owner, account, state, mailboxes::change);
+        AccountState after = owner.cached();
+        return new Changed(
+                identifiers.leftBy(request, after, new Permissions(after, new Actor.Owner())));
     }
 
     private static void requireExisting(AclIdentifier identifier) {
@@ -110,5 +121,7 @@ public record ShareMailbox(
     }
 
     @Override
-    public void print(Done done, Output out) {}
+    public void print(Changed changed, Output out) {
+        changed.warning().ifPresent(it -> out.note(mailbox + ": " + it));
+    }
 }

@@ -29,9 +29,8 @@ public record ShowMailboxRights(
     @Override
     public Shown run(Call<MailboxTopic> on) {
         return new Shown(
-                Share.allOf(
-                        new Mailboxes(on, account).current().requireMailbox(mailbox),
-                        Share.newHoldersIn(on.directory())));
+                Share.lister(on)
+                        .apply(new Mailboxes(on, account).current().requireMailbox(mailbox)));
     }
 
     @Override

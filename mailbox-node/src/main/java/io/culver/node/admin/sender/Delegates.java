@@ -51,9 +51,24 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
         private static final Row NONE = new Row(List.of(), List.of());
     }
 
-    /** The names under which an account has given the right. */
+    /**
+     * Those who have the right, under names that they have now. A name that has passed to another
+     * account is left out.
+     */
     public List<LoginName> given(AccountId owner) {
-        return row(owner).delegates.stream().map(Delegate::name).toList();
+        return row(owner).delegates.stream().flatMap(it -> shown(it).stream()).distinct().toList();
+    }
+
+    private Optional<LoginName> shown(Delegate delegate) {
+        Optional<AccountId> holder =
+                directory.findQuickly(delegate.name).map(DirectoryEntry::account);
+        if (holder.equals(delegate.account())) {
+            return Optional.of(delegate.name);
+        }
+        return delegate.account()
+                .flatMap(this::entry)
+                .map(DirectoryEntry::login)
+                .or(() -> Optional.of(delegate.name).filter(_ -> holder.isEmpty()));
     }
 
     /** The delegates of an account that exist now. */
@@ -102,9 +117,18 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
      */
     public boolean remove(AccountId owner, LoginName name) {
         var named = new Delegate(name, directory.find(name).map(it -> it.account().toString()));
-        boolean wasGiven = row(owner).delegates.stream().anyMatch(it -> it.matches(named));
-        removeIf(owner, it -> it.matches(named));
-        return wasGiven;
+        List<Delegate> removed =
+                row(owner).delegates.stream()
+                        .filter(it -> it.matches(named) && !isFormerHolder(it, named))
+                        .toList();
+        removeIf(owner, removed::contains);
+        return !removed.isEmpty();
+    }
+
+    private boolean isFormerHolder(Delegate given, Delegate named) {
+        return named.id.isPresent()
+                && !named.id.equals(given.id)
+                && given.account().flatMap(this::entry).isPresent();
     }
 
     private List<Delegate> with(List<Delegate> earlier, Delegate added) {

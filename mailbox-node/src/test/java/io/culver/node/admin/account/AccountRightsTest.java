@@ -208,7 +208,8 @@ class AccountRightsTest {
                 new ListGroups.Page(List.of(groups.get(4)), List.of(), Optional.empty(), List.of()),
                 second);
         assertEquals(
-                new ListGroups.Page(List.of(), List.of(ada), Optional.empty(), List.of()), users);
+                new ListGroups.Page(List.of(), List.of(ada), Optional.empty(), List.of(), 1),
+                users);
     }
 
     @Test

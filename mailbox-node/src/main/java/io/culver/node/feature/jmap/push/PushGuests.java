@@ -2,11 +2,13 @@ package io.culver.node.feature.jmap.push;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Permissions;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.model.AccessControlList;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.MailException;
@@ -206,16 +208,17 @@ public final class PushGuests {
         }
         AccountOwner owner = environment.owners().owner(account);
         AccountState state = owner.currentOutline();
-        if (new Permissions(state, actor(guest.id())).hasAnywhere(Right.READ)
+        if (new Permissions(state, actor(guest.id(), state.acls())).hasAnywhere(Right.READ)
                 && add(account, guest)
                 && !PushMark.GUESTS.lasts(state, guest.until)) {
             PushMark.GUESTS.set(owner, subscriptions.now());
         }
     }
 
-    /** Reads their groups. */
-    Actor.Guest actor(AccountId guest) {
-        return new Actor.Guest(guest, identifiers.groups().of(guest));
+    /** Reads their groups, and the names that these lists deny something. */
+    Actor.Guest actor(AccountId guest, Stream<AccessControlList> lists) {
+        Groups groups = identifiers.groups();
+        return groups.withNames(new Actor.Guest(guest, groups.of(guest)), lists);
     }
 
     /** Returns false if there is no room. Writes once a day for a guest, and for a new suffix. */

@@ -96,4 +96,8 @@ record SharedChange(String type, Optional<OfMailbox> mailbox) {
     boolean concerns(Actor guest) {
         return mailbox.map(it -> it.concerns(guest, type)).orElse(true);
     }
+
+    Stream<AccessControlList> acls() {
+        return mailbox.stream().flatMap(it -> Stream.of(it.before, it.after));
+    }
 }

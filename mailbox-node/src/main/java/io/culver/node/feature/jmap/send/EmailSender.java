@@ -169,7 +169,9 @@ public record EmailSender(
         if (!rights.delegates().has(account, user)) {
             throw new SetError("forbiddenToSend", "The user may not send for this account");
         }
-        return new Actor.Guest(user, groups.of(user));
+        return groups.withNames(
+                new Actor.Guest(user, groups.of(user)),
+                owners.owner(account).currentOutline().acls());
     }
 
     private MailEnvelope checked(MailEnvelope envelope, Identity login) {

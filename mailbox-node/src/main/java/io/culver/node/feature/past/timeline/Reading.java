@@ -1,6 +1,7 @@
 package io.culver.node.feature.past.timeline;
 
 import io.culver.accounts.directory.Groups;
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
@@ -87,14 +88,19 @@ public final class Reading {
         }
     }
 
+    private Present present(AccountState state, Source source) {
+        return new Present(
+                state, timelines.identifiers().groups().withNames(source.actor, state.acls()));
+    }
+
     private Allowed allowed(Source source) {
         return allowed.computeIfAbsent(
                 source,
                 _ -> {
                     var present =
-                            new Present(
+                            present(
                                     timelines.owners().owner(source.account).currentOutline(),
-                                    source.actor);
+                                    source);
                     return new Allowed(present.mayUseAny(), present.mayInsertAnywhere());
                 });
     }
@@ -199,7 +205,7 @@ public final class Reading {
         var detector =
                 new Detector(
                         bursts, crossings, new Reuploads(source.account, lookalikes), versions);
-        var present = new Present(owner.replay(Optional.empty(), detector), source.actor);
+        var present = present(owner.replay(Optional.empty(), detector), source);
         crossings.end();
         replays.put(source, crossings);
         if (targets.contains(source)

@@ -44,7 +44,7 @@ class PushGuestsTest extends PushFixture {
         mail.identifiers()
                 .change(
                         request,
-                        news,
+                        mail.owners().owner(news),
                         new LoginName("news"),
                         mail.owners().owner(news).current(),
                         it -> commit(at, news, it));
