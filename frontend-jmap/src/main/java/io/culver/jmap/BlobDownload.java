@@ -10,6 +10,7 @@ import io.culver.jmap.message.BlobOctets;
 import io.culver.jmap.message.Blobs;
 import io.culver.model.Span;
 import io.culver.model.share.Effort;
+import io.culver.model.share.TransferMemory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,6 +19,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,12 +46,22 @@ final class BlobDownload {
             throw new RequestError(400, "type must be a media type");
         }
         String name = URLDecoder.decode(path.group(3).replace("+", "%2B"), StandardCharsets.UTF_8);
-        BlobOctets blob =
-                new Blobs(login.own().emails().user(), Long.MAX_VALUE)
-                        .toDownload(
-                                login.own().id(), path.group(1), account.emails(), path.group(2))
-                        .orElseThrow(BlobDownload::notFound);
-        long size = measure(blob, rooms.beginStream(login.own().id()));
+        Blobs blobs =
+                Blobs.forDownload(login.own().emails().user(), TransferMemory.OF_THIS_PROCESS);
+        BlobOctets blob;
+        long size;
+        try {
+            blob =
+                    blobs.toDownload(
+                                    login.own().id(),
+                                    path.group(1),
+                                    account.emails(),
+                                    path.group(2))
+                            .orElseThrow(BlobDownload::notFound);
+            size = measure(blob, rooms.beginStream(login.own().id()));
+        } finally {
+            blobs.release();
+        }
         String tag = "\"" + path.group(2) + "\"";
         Optional<Span> range =
                 request.header("range")
@@ -63,7 +75,7 @@ final class BlobDownload {
         Span sent = range.orElseGet(() -> new Span(0, size));
         var body =
                 new Response.Streamed(
-                        out -> send(blob.open(sent), out, login),
+                        out -> send(blobs, () -> blob.open(sent), out, login),
                         rooms.beginStream(login.own().id()));
         Response response =
                 new Response(range.isPresent() ? 206 : 200, List.of(), body)
@@ -91,8 +103,9 @@ final class BlobDownload {
         }
     }
 
-    private static void send(InputStream octets, OutputStream out, SharedLogin login) {
-        try (octets) {
+    private static void send(
+            Blobs blobs, Supplier<InputStream> blob, OutputStream out, SharedLogin login) {
+        try (InputStream octets = blob.get()) {
             byte[] piece = new byte[16 << 10];
             for (int count = octets.readNBytes(piece, 0, piece.length);
                     count > 0;
@@ -105,6 +118,8 @@ final class BlobDownload {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } finally {
+            blobs.release();
         }
     }
 

@@ -41,7 +41,7 @@ public final class EmailContents {
     private static final int WINDOW = 256 << 10;
 
     /** The same for a client that needs longer than {@link #SLOW_CLIENT} to take it. */
-    private static final int SLOW_WINDOW = 64 << 10;
+    static final int SLOW_WINDOW = 64 << 10;
 
     private static final Duration SLOW_CLIENT = Duration.ofMillis(250);
 
@@ -128,20 +128,22 @@ public final class EmailContents {
      * As {@link #open}, for a download. While its client is slow, each call reads little, as that
      * waits in memory.
      */
-    InputStream stream(EmailRow email, Span span) {
-        return new Piecewise(new Download(email, span));
+    InputStream stream(EmailRow email, Span span, LargePieces large) {
+        return new Piecewise(new Download(email, span, large));
     }
 
     /** Returns the pieces of a span. */
     private final class Download implements IntFunction<byte[]> {
         private final EmailRow email;
+        private final LargePieces large;
         private final long end;
         private long at;
         private long lastRead = System.nanoTime();
         private int window = SLOW_WINDOW / 2;
 
-        Download(EmailRow email, Span span) {
+        Download(EmailRow email, Span span, LargePieces large) {
             this.email = email;
+            this.large = large;
             at = span.offset();
             end = span.end();
         }
@@ -150,6 +152,9 @@ public final class EmailContents {
         public byte[] apply(int index) {
             boolean isSlow = System.nanoTime() - lastRead > SLOW_CLIENT.toNanos();
             window = isSlow ? SLOW_WINDOW : Math.min(2 * window, WINDOW);
+            if (!large.allow(window > SLOW_WINDOW ? Math.min(window, end - at) : 0, isSlow)) {
+                window = SLOW_WINDOW;
+            }
             byte[] piece =
                     at == end ? new byte[0] : read(email, new Span(at, Math.min(window, end - at)));
             at += piece.length;
