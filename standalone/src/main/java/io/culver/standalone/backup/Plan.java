@@ -69,6 +69,18 @@ record Plan(
         return tables.keySet().stream().filter(it -> !NOT_LOADED.contains(it)).sorted().toList();
     }
 
+    /**
+     * A keyspace that is created again gets new ids for its tables, except for one whose id follows
+     * from the keyspace's name.
+     */
+    boolean isOfSameKeyspace(Plan other) {
+        return cluster.equals(other.cluster)
+                && tables.entrySet().stream()
+                        .anyMatch(it ->
+                                !it.getKey().equals("schema_version")
+                                        && other.tables.containsValue(it.getValue()));
+    }
+
     /** The name of all its snapshots. */
     String tag() {
         return "culver-" + id.toString().substring(0, 8);

@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -83,11 +82,18 @@ public final class SharedStorage {
 
     /** The backups of another keyspace, which may be empty, must not displace the existing ones. */
     void requireSameKeyspace(Plan plan) throws IOException {
-        Optional<Path> last = backups().stream().filter(Manifest::isIn).findFirst();
-        if (last.isPresent()) {
-            Plan other = Manifest.of(last.get()).plan();
-            if (!other.cluster().equals(plan.cluster())
-                    || Collections.disjoint(other.tables().values(), plan.tables().values())) {
+        List<Path> finished = backups().stream().filter(Manifest::isIn).toList();
+        for (Path backup : finished) {
+            Plan other;
+            try {
+                other = Manifest.of(backup).plan();
+            } catch (BackupException damage) {
+                if (backup.equals(finished.getFirst())) {
+                    throw damage;
+                }
+                continue; // an old, damaged backup must not prevent new ones
+            }
+            if (!other.isOfSameKeyspace(plan)) {
                 throw new BackupException(
                         "%s has backups of another cluster or keyspace: give a new directory",
                         directory);

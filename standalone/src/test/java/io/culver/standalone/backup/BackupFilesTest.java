@@ -18,9 +18,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -453,5 +455,24 @@ class BackupFilesTest {
         String sums = cut().copy(plan, node, backup()).getLast();
         assertRefused("its connection was cut", () -> Shell.run("the line", snapshot));
         assertRefused("its connection was cut", () -> Shell.run("the line", sums));
+    }
+
+    @Test
+    void aKeyspaceThatWasCreatedAgainIsAnother() {
+        UUID derived = UUID.randomUUID();
+        Function<UUID, Plan> withLogin =
+                id ->
+                        new Plan(
+                                UUID.randomUUID(),
+                                "mail",
+                                "Murmur3",
+                                "culver",
+                                0,
+                                List.of(1),
+                                Map.of("schema_version", derived, "login", id),
+                                List.of());
+        UUID login = UUID.randomUUID();
+        assertTrue(withLogin.apply(login).isOfSameKeyspace(withLogin.apply(login)));
+        assertFalse(withLogin.apply(login).isOfSameKeyspace(withLogin.apply(UUID.randomUUID())));
     }
 }
