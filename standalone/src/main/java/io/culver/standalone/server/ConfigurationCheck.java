@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,7 +117,10 @@ public final class ConfigurationCheck {
     }
 
     private static void checkNeighbours(Settings settings) {
-        Stores.check(settings);
+        // The other roles share the store's settings in a cluster, but do not get its password.
+        if (Set.of(Role.ALL, Role.MAILBOX).contains(Role.parse(settings.server().role()))) {
+            Stores.check(settings);
+        }
         checkRelay(settings.lmtp().relay());
     }
 

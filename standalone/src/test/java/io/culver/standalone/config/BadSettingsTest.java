@@ -230,4 +230,18 @@ class BadSettingsTest {
     void aRoleThatDoesNotExist() {
         Commands.refuses("frontend-imap", "serve", "--data=" + data, "--role=frontend");
     }
+
+    @Test
+    void aCheckNeedsCassandrasPasswordOnlyInRolesThatOpenTheStore() throws IOException {
+        Path config =
+                Files.writeString(
+                        data.resolve("culver.yml"),
+                        "culver: {store: cassandra, cassandra: {username: culver}}");
+        String[] serve = {
+            "serve", "--check", "--config=" + config, "--data=" + data, "--role=search"
+        };
+        assertEquals(List.of("the configuration can be used"), Commands.run(0, serve));
+        serve[4] = "--role=mailbox";
+        Commands.refuses("password-file", serve);
+    }
 }
