@@ -119,6 +119,10 @@ public final class Groups {
                                         .filter(it -> it.account().equals(guest.account()))
                                         .map(_ -> name))
                 .forEach(it -> it.ifPresent(own::add));
+        // A rename must not end a denial.
+        LoginsByAccountId.past(registry, guest.account()).stream()
+                .filter(denied::contains)
+                .forEach(own::add);
         return new Actor.Guest(guest.account(), guest.groups(), own);
     }
 

@@ -273,4 +273,15 @@ public final class LoginsByAccountId {
     private Instant now() {
         return clock.instant().truncatedTo(ChronoUnit.MILLIS);
     }
+
+    /** The login names that an account has had, as far as they are recorded. */
+    static Set<LoginName> past(Registry registry, AccountId account) {
+        return registry
+                .find(section(account), account.toString())
+                .flatMap(LoginsByAccountId::read)
+                .stream()
+                .flatMap(it -> it.periods().stream())
+                .map(PastNames.Period::login)
+                .collect(Collectors.toSet());
+    }
 }

@@ -27,7 +27,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Right;
 import io.culver.model.Rights;
-import io.culver.model.RightsChange;
 import io.culver.model.login.PastNames;
 import io.culver.proto.log.AuditLine;
 import io.culver.storage.Parallel;
@@ -40,7 +39,9 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds the users and groups that clients name in access control lists. RFC 4314 §2 */
 public final class AclIdentifiers {
@@ -155,15 +156,26 @@ public final class AclIdentifiers {
                         (request.isNegative() ? AclEntry.NEGATIVE : "")
                                 + request.identifier().name())
                 .log("Rights changed");
-        if (request.identifier() instanceof AclIdentifier.User) {
+        if (request.identifier() instanceof AclIdentifier.User user) {
             try {
-                owner.cached()
-                        .mailbox(request.mailbox())
-                        .ifPresent(it -> executeAll(owner, users.completing(request, it.acl())));
+                complete(request, user, owner);
             } catch (MailException failure) {
                 throw failure.afterWrite();
             }
         }
+    }
+
+    private void complete(Request.SetAcl request, AclIdentifier.User user, AccountOwner owner) {
+        AccessControlList acl =
+                owner.cached()
+                        .mailbox(request.mailbox())
+                        .map(MailboxState::acl)
+                        .orElse(AccessControlList.NONE);
+        Set<LoginName> denied =
+                user.account()
+                        .map(it -> groups.withNames(new Actor.Guest(it), Stream.of(acl)).names())
+                        .orElse(Set.of());
+        executeAll(owner, users.completing(request, acl, denied));
     }
 
     private static void executeAll(AccountOwner owner, List<Request> requests) {
@@ -180,23 +192,15 @@ public final class AclIdentifiers {
      * @param caller what the caller may do: only mailboxes that they administer count
      */
     public Optional<String> leftBy(Request.SetAcl request, AccountState state, Permissions caller) {
-        Rights taken =
-                switch (request.change()) {
-                    case RightsChange.Add _ -> Rights.NONE;
-                    case RightsChange.Remove(var rights) -> rights;
-                    case RightsChange.Replace(var rights) -> Rights.ALL.minus(rights);
-                };
+        Rights taken = takenBy(request);
         Optional<MailboxState> mailbox = state.mailbox(request.mailbox());
-        if (request.isNegative()
-                || mailbox.isEmpty()
-                || !(request.identifier() instanceof AclIdentifier.User(var name, var account))
-                || account.isEmpty()) {
+        if (taken.isEmpty() || mailbox.isEmpty()) {
             return Optional.empty();
         }
-        Actor user =
-                groups.withNames(groups.withGroups(new Actor.Guest(account.get())), state.acls());
-        Rights kept = mailbox.get().acl().rightsOf(user);
-        if (kept.containsAny(taken)) {
+        String name = request.identifier().name();
+        Function<MailboxState, Rights> rights = rightsOf(request.identifier(), state);
+        Rights kept = rights.apply(mailbox.get());
+        if (kept.containsAny(taken) && !request.isNegative()) {
             return Optional.of(
                     "%s still has the rights %s, through a group or as anyone"
                             .formatted(name, kept));
@@ -206,13 +210,34 @@ public final class AclIdentifiers {
                         .filter(it ->
                                 it.name().isBelow(request.mailbox())
                                         && caller.rightsOn(it).contains(Right.ADMINISTER))
-                        .filter(it -> !it.acl().rightsOf(user).isEmpty())
+                        .filter(it -> rights.apply(it).containsAny(taken))
                         .count();
-        return kept.isEmpty() && below > 0
+        return below > 0 && (kept.isEmpty() || request.isNegative() || taken.contains(Right.READ))
                 ? Optional.of(
                         "%s still has rights on %s of the mailboxes below this one"
                                 .formatted(name, below))
                 : Optional.empty();
+    }
+
+    private static Rights takenBy(Request.SetAcl request) {
+        if (request.isNegative()) {
+            return request.change().applyTo(Rights.NONE);
+        }
+        return Rights.ALL.minus(request.change().applyTo(Rights.ALL));
+    }
+
+    /** Of a group, only its own entries count. */
+    private Function<MailboxState, Rights> rightsOf(AclIdentifier whom, AccountState state) {
+        if (whom instanceof AclIdentifier.User(_, var account) && account.isPresent()) {
+            Actor user =
+                    groups.withNames(
+                            groups.withGroups(new Actor.Guest(account.get())), state.acls());
+            return it -> it.acl().rightsOf(user);
+        }
+        return it ->
+                it.acl()
+                        .rightsIn(it.acl().identifierFor(whom, false), false)
+                        .minus(it.acl().rightsIn(whom, true));
     }
 
     /**

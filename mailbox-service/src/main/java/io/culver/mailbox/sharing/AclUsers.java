@@ -1,22 +1,26 @@
 package io.culver.mailbox.sharing;
 
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.Request;
 import io.culver.model.AccessControlList;
 import io.culver.model.AccountId;
 import io.culver.model.AclEntry;
 import io.culver.model.AclIdentifier;
+import io.culver.model.Actor;
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.Rights;
 import io.culver.model.RightsChange;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -76,14 +80,21 @@ public record AclUsers(
         return directory.findQuickly(name).map(DirectoryEntry::account);
     }
 
-    /** Unchanged while the user has that name, or if the account is gone. */
+    /** Unchanged while the user has that name, or if nothing is known of the account. */
     private AclIdentifier present(AclIdentifier identifier) {
         if (identifier instanceof AclIdentifier.User(var login, var account)
                 && account.isPresent()
                 && !holder(login).equals(account)) {
-            return new AclIdentifier.User(logins.apply(account.get()).orElse(login), account);
+            Optional<LoginName> now =
+                    logins.apply(account.get())
+                            .or(() -> deleted(account.get()).map(DirectoryEntry::login));
+            return new AclIdentifier.User(now.orElse(login), account);
         }
         return identifier;
+    }
+
+    private Optional<DirectoryEntry> deleted(AccountId account) {
+        return directory.findDeletion(account).map(Deletion::entry);
     }
 
     /** The request for the user whom it concerns in this list. */
@@ -100,31 +111,39 @@ public record AclUsers(
 
     /** What must come before the request, so that a former holder of its name keeps their entry. */
     List<Request> makingWay(Request.SetAcl request, AccessControlList acl) {
-        Optional<AclEntry> former =
-                sameName(request, acl).filter(it -> !it.identifier().equals(request.identifier()));
-        Optional<AclIdentifier> renamed =
-                former.map(it -> present(it.identifier()))
-                        .filter(it -> !it.equals(former.get().identifier()));
-        if (renamed.isEmpty()) {
-            return List.of();
+        boolean hasOwnEntry =
+                acl.entries().stream()
+                        .anyMatch(it ->
+                                it.isNegative() == request.isNegative()
+                                        && it.identifier().hasAccountOf(request.identifier()));
+        Deque<Request> steps = new ArrayDeque<>();
+        Set<AclIdentifier> moved = new HashSet<>(Set.of(request.identifier()));
+        Optional<AclEntry> next = hasOwnEntry ? Optional.empty() : sameName(request, acl);
+        // The present name of the former holder can have the entry of a further user, who moves
+        // first.
+        while (next.isPresent() && moved.add(next.get().identifier())) {
+            AclIdentifier former = next.get().identifier();
+            AclIdentifier renamed = present(former);
+            if (renamed.equals(former)) {
+                break;
+            }
+            Request.SetAcl added =
+                    change(request, renamed, new RightsChange.Add(next.get().rights()));
+            steps.addFirst(added);
+            steps.addFirst(change(request, former, NONE));
+            next = sameName(added, acl);
         }
-        Request.SetAcl added =
-                change(request, renamed.get(), new RightsChange.Add(former.get().rights()));
-        if (sameName(added, acl).filter(it -> !it.identifier().equals(renamed.get())).isPresent()) {
-            throw new MailException(
-                    MailError.CANNOT,
-                    "Two users have exchanged names; remove the rights of %s first"
-                            .formatted(renamed.get().name()));
-        }
-        return List.of(change(request, former.get().identifier(), NONE), added);
+        return List.copyOf(steps);
     }
 
     /**
      * What must follow the request, if its user has further entries under other names.
      *
      * @param acl after the request
+     * @param deniedNames as in {@link Actor.Guest#names}
      */
-    List<Request> completing(Request.SetAcl request, AccessControlList acl) {
+    List<Request> completing(
+            Request.SetAcl request, AccessControlList acl, Set<LoginName> deniedNames) {
         List<AclEntry> sameSign =
                 acl.entries().stream()
                         .filter(it -> it.isNegative() == request.isNegative())
@@ -132,7 +151,7 @@ public record AclUsers(
         AclIdentifier changed = acl.identifierFor(request.identifier(), request.isNegative());
         Stream<AclIdentifier> all =
                 sameSign.stream()
-                        .filter(it -> concerns(it, request.identifier()))
+                        .filter(it -> concerns(it, request.identifier(), deniedNames))
                         .map(AclEntry::identifier);
         return switch (request.change()) {
             case RightsChange.Add _ -> List.of();
@@ -145,12 +164,24 @@ public record AclUsers(
         };
     }
 
-    private boolean concerns(AclEntry entry, AclIdentifier user) {
-        return entry.identifier().hasAccountOf(user)
-                || entry.identifier().name().equals(user.name())
-                || entry.deniedName()
-                        .filter(it -> new AclIdentifier.User(it, holder(it)).hasAccountOf(user))
-                        .isPresent();
+    private boolean concerns(AclEntry entry, AclIdentifier user, Set<LoginName> deniedNames) {
+        if (entry.identifier().hasAccountOf(user)
+                || entry.deniedName().filter(deniedNames::contains).isPresent()) {
+            return true;
+        }
+        if (!(entry.identifier() instanceof AclIdentifier.User(var login, var account))) {
+            return false;
+        }
+        if (account.isPresent() && holder(login).equals(account)) {
+            return false;
+        }
+        // An undeletion would bring back the rights of a deleted user who had this name.
+        var name = new LoginName(user.name());
+        return present(entry.identifier()).name().equals(user.name())
+                || (!entry.isNegative()
+                        && account.flatMap(this::deleted)
+                                .filter(it -> it.names().contains(name))
+                                .isPresent());
     }
 
     private static Optional<AclEntry> sameName(Request.SetAcl request, AccessControlList acl) {

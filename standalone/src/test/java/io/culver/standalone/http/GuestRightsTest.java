@@ -265,4 +265,66 @@ class GuestRightsTest extends JmapFixture {
         assertTrue(warning.apply(bob.name()).startsWith("The user may not send as " + bob.name()));
         assertEquals("", warning.apply(alias(ada)));
     }
+
+    @Test
+    void guestsWhoHaveExchangedNamesAreRevokedOneByOne() {
+        JmapUser carl = JmapUser.add(api, root);
+        ada.imap("SETACL Team " + bob.name() + " lr", "SETACL Team " + carl.name() + " lrs");
+        JmapUser parked = rename(bob, "p" + bob.name());
+        JmapUser formerCarl = rename(carl, bob.name());
+        JmapUser formerBob = rename(parked, carl.name());
+        ada.imap("DELETEACL Team " + formerBob.name());
+        assertEquals(formerCarl.name() + " lrs", acl());
+        assertEquals(List.of(false, true), List.of(reads(formerBob), reads(formerCarl)));
+    }
+
+    @Test
+    void aChainOfRenamedGuestsMakesWayForANewOne() {
+        JmapUser carl = JmapUser.add(api, root);
+        ada.imap("SETACL Team " + bob.name() + " lr", "SETACL Team " + carl.name() + " lrs");
+        JmapUser formerCarl = rename(carl, "n" + carl.name());
+        JmapUser formerBob = rename(bob, carl.name());
+        ada.imap("SETACL Team " + addNamed(bob.name()).name() + " l");
+        assertEquals(
+                "%s lrs %s lr %s l".formatted(formerCarl.name(), formerBob.name(), bob.name()),
+                acl());
+    }
+
+    @Test
+    void anUndeletionBringsBackNothingThatWasRevoked() {
+        ada.imap("SETACL Team " + bob.name() + " lr");
+        api.call(root, "mailbox sender", "account", ada.name(), "user", bob.name()).ok();
+        JmapUser robert = rename(bob, "r" + bob.name());
+        String alias = alias(robert);
+        api.call(root, "account delete", "account", robert.name()).ok();
+        assertEquals(robert.name() + " lr", acl());
+        ada.imap("DELETEACL Team " + alias);
+        api.call(root, "mailbox sender", "account", ada.name(), "user", alias, "remove", true).ok();
+        api.call(root, "account undelete", "account", robert.name()).ok();
+        assertFalse(reads(robert));
+        assertEquals(List.of(), senders());
+    }
+
+    @Test
+    void aDenialByNameOutlastsARename() {
+        String group = shareWithGroupOf(bob);
+        ada.imap("SETACL Team -n" + bob.name() + " lr");
+        JmapUser renamed = rename(addNamed("n" + bob.name()), "r" + bob.name());
+        api.call(root, "group add", "group", group, "user", renamed.name()).ok();
+        assertFalse(reads(renamed));
+        ada.imap("DELETEACL Team -" + renamed.name());
+        assertTrue(reads(renamed));
+    }
+
+    @Test
+    void revokingAGroupOrDenyingAUserNamesTheMailboxesBelow() {
+        String group = shareWithGroupOf(bob);
+        ada.imap("CREATE Team/Below");
+        assertTrue(
+                status(ada, "SETACL Team -" + bob.name() + " lr")
+                        .endsWith("on 1 of the mailboxes below this one"));
+        assertTrue(
+                status(ada, "DELETEACL Team $" + group)
+                        .endsWith("on 1 of the mailboxes below this one"));
+    }
 }

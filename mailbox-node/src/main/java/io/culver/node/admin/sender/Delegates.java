@@ -119,10 +119,20 @@ public record Delegates(Registry registry, AccountDirectory directory, LoginsByA
         var named = new Delegate(name, directory.find(name).map(it -> it.account().toString()));
         List<Delegate> removed =
                 row(owner).delegates.stream()
-                        .filter(it -> it.matches(named) && !isFormerHolder(it, named))
+                        .filter(it ->
+                                (it.matches(named) && !isFormerHolder(it, named))
+                                        || wasDeletedAs(it, name))
                         .toList();
         removeIf(owner, removed::contains);
         return !removed.isEmpty();
+    }
+
+    /** An undeletion would bring the right back. */
+    private boolean wasDeletedAs(Delegate given, LoginName name) {
+        return given.account()
+                .flatMap(directory::findDeletion)
+                .filter(it -> it.entry().names().contains(name))
+                .isPresent();
     }
 
     private boolean isFormerHolder(Delegate given, Delegate named) {
