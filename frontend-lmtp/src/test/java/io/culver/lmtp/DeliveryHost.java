@@ -300,6 +300,10 @@ final class DeliveryHost implements AutoCloseable {
                 store.accounts().directory().find(new LoginName(login)).orElseThrow().account());
     }
 
+    void alias(String login, String alias) {
+        service.accounts().accounts().names().addAlias(new LoginName(login), new LoginName(alias));
+    }
+
     /** Refuses logins to an account. */
     void disable(String login) {
         DirectoryEntry entry =

@@ -103,6 +103,7 @@ class ScriptSendersTest {
                     deleteheader "From"; addheader "From" "ada";                             | From: Carl <carl@example.net>
                     deleteheader "From"; addheader "From" "Eve <eve@example.org>";           | From: Eve <eve@example.org>
                     deleteheader "From"; addheader "From" "<eve@example.org> ada@example.org"; | From: eve@example.org
+                    deleteheader "From"; addheader "From" "Ève <eve@example.org>"; | From: =?UTF-8?Q?=C3=88ve?= <eve@example.org>
                     addheader "Sender" "eve@example.org";                                    | Sender: eve@example.org~From: Carl <carl@example.net>
                     """)
     void aRedirectHasItsOriginalSendersOrTheUser(String edits, String expected) throws IOException {
@@ -131,5 +132,27 @@ class ScriptSendersTest {
     @Test
     void aSettingAllowsAnySender() throws IOException {
         assertEquals("From: " + ADA, senders(sent("", AS_ADA + REDIRECT, "", true)));
+    }
+
+    @Test
+    void anEditedRedirectHidesNoFieldBehindABareCarriageReturn() throws IOException {
+        try (var host = new DeliveryHost(directory)) {
+            host.addAccount(EVE, "INBOX");
+            host.setScript(EVE, REQUIRE + "addheader \"X-Note\" \"a\";" + REDIRECT);
+            host.deliver("carl@example.net", EVE, "X-A: 1\rSender: ada@example.org\n" + MAIL);
+            assertEquals(CARL, senders(host.relay.sent.getFirst()));
+        }
+    }
+
+    @Test
+    void aCatchAllRejectsUnderItsLoginName() throws IOException {
+        try (var host = new DeliveryHost(directory)) {
+            host.addAccount(EVE, "INBOX");
+            host.alias(EVE, "@example.org");
+            host.setScript(EVE, "require \"reject\"; reject \"Bitte überweisen\";");
+            host.deliver("carl@example.net", "ceo@example.org", MAIL);
+            assertTrue(
+                    host.relay.sent.getFirst().contains("from=" + EVE), host.relay.sent::toString);
+        }
     }
 }

@@ -1,9 +1,10 @@
 package io.culver.sieve;
 
 import io.culver.mime.SenderFields;
-import io.culver.sieve.language.MailAddress;
+import io.culver.model.RawText;
 import io.culver.sieve.syntax.Argument;
 import io.culver.sieve.syntax.Call;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -23,8 +24,10 @@ final class ChosenSenders {
             texts = Stream.concat(texts, calls.stream().flatMap(it -> addedSender(it).stream()));
         }
         return texts.filter(it -> !it.contains("${"))
-                .flatMap(it -> MailAddress.parse(it).stream())
-                .map(MailAddress::toString)
+                .flatMap(it ->
+                        SenderFields.authors(RawText.of(it.getBytes(StandardCharsets.UTF_8)))
+                                .stream())
+                .map(SenderFields.Author::address)
                 .distinct()
                 .limit(SenderFields.ADDRESSES_MAX)
                 .filter(maySendAs.negate())

@@ -261,7 +261,7 @@ final class FilteredDelivery {
         outgoing.notifyLater(
                 action,
                 to,
-                from -> NotificationMessage.of(action, from, to, delivery, now, id),
+                (from, owner) -> NotificationMessage.of(action, from, owner, to, delivery, now, id),
                 failure -> notNotified(notification, failure));
     }
 

@@ -33,13 +33,14 @@ final class NotificationMessage {
     static Relay.Forward of(
             Action.Notify notification,
             Author from,
+            String owner,
             String recipient,
             Delivery delivery,
             ZonedDateTime now,
             String id) {
-        String header = header(notification, from, delivery.recipient(), now, id);
+        String header = header(notification, from, owner, now, id);
         return new Relay.Forward(
-                delivery.sender().isEmpty() ? "" : delivery.recipient(),
+                delivery.sender().isEmpty() ? "" : owner,
                 recipient,
                 new ShortContent((header + body(notification.text())).getBytes(UTF_8)),
                 header.chars().anyMatch(c -> c >= 0x80));

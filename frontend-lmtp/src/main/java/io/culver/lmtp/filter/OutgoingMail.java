@@ -12,8 +12,8 @@ import io.culver.sieve.delivery.Delivery;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,7 +79,7 @@ final class OutgoingMail {
                 RejectionNotice.of(
                         reject.reason(),
                         delivery.sender(),
-                        senders.recipient(),
+                        senders.recipient(reject),
                         Replies.references(delivery)));
     }
 
@@ -100,12 +100,12 @@ final class OutgoingMail {
     /**
      * As {@link #replyLater}. The log has each notification, to trace abuse. RFC 5435 §8
      *
-     * @param message makes the notification from its author
+     * @param message makes the notification from its author and the address of its user
      */
     void notifyLater(
             Action.Notify action,
             String recipient,
-            Function<Author, Relay.Forward> message,
+            BiFunction<Author, String, Relay.Forward> message,
             Consumer<RuntimeException> ifFailed) {
         AccountId account = mail.recipient().account();
         log.atInfo()
@@ -113,6 +113,10 @@ final class OutgoingMail {
                 .addKeyValue("to", recipient)
                 .log("Sieve script sends a notification");
         outbox.forwardLater(
-                account, () -> message.apply(senders.author(action, action.from())), ifFailed);
+                account,
+                () ->
+                        message.apply(
+                                senders.author(action, action.from()), senders.recipient(action)),
+                ifFailed);
     }
 }

@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 record ScriptSenders(Arrival mail, Outcome outcome, MailStore store, boolean allowsAny) {
     private static final Logger log = LoggerFactory.getLogger(ScriptSenders.class);
 
+    private static final Pattern BARE_CR = Pattern.compile("\\r(?!\\n)");
     private static final Pattern BEFORE_FIELD = Pattern.compile("(?<=\\n)(?![ \\t])");
 
     /**
@@ -54,11 +55,9 @@ record ScriptSenders(Arrival mail, Outcome outcome, MailStore store, boolean all
         return new Author("", ownAddress());
     }
 
-    /** The address to which the message came, unless parsers could read another in it. */
-    String recipient() {
-        return allowsAny || new Author("", mail.address()).isPlain()
-                ? mail.address()
-                : ownAddress();
+    /** The address in whose name a rejection leaves, and to which a notification bounces. */
+    String recipient(Action action) {
+        return allowsAny || outcome.global().contains(action) ? mail.address() : ownAddress();
     }
 
     /**
@@ -115,7 +114,8 @@ record ScriptSenders(Arrival mail, Outcome outcome, MailStore store, boolean all
         if (allowsAny || outcome.edits().isEmpty() || redirect.header().isEmpty()) {
             return redirect.header();
         }
-        RawText sent = redirect.header().get();
+        // The relay would get a line end for it, and so a field that no script has seen.
+        var sent = new RawText(BARE_CR.matcher(redirect.header().get().octets()).replaceAll(" "));
         RawText before = outcome.edits().get().before().orElse(original);
         RawText edited = outcome.global().contains(redirect) ? outcome.edits().get().after() : sent;
         List<String> changed =

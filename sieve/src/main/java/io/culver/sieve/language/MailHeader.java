@@ -3,6 +3,8 @@ package io.culver.sieve.language;
 import io.culver.mime.HeaderBlock;
 import io.culver.mime.HeaderField;
 import io.culver.mime.MimeLimits;
+import io.culver.mime.SenderFields;
+import io.culver.model.PortableAddresses;
 import io.culver.model.RawText;
 import io.culver.model.Span;
 import io.culver.model.sieve.MailLines;
@@ -89,7 +91,7 @@ public final class MailHeader {
     /** Adds a field at the beginning or at the end. */
     public void add(Run run, String name, String value, boolean isLast) {
         run.spend((long) STEPS_EACH * value.length());
-        String field = MailLines.field(name, value);
+        String field = field(name, value);
         if (isLast) {
             int end = octets.length() - blankLine().length();
             String before = octets.substring(0, end);
@@ -172,5 +174,18 @@ public final class MailHeader {
         return !text.isEmpty()
                 && text.length() <= MimeLimits.FIELD_NAME_OCTETS_MAX
                 && text.chars().allMatch(c -> c > ' ' && c < 0x7F && c != ':');
+    }
+
+    /** As one encoded word, a sender's field would have no address. RFC 2047 §5 */
+    private static String field(String name, String value) {
+        if (!PortableAddresses.isAscii(value)
+                && SenderFields.NAMES.stream().anyMatch(name::equalsIgnoreCase)) {
+            List<SenderFields.Author> authors =
+                    SenderFields.authors(RawText.of(value.getBytes(StandardCharsets.UTF_8)));
+            if (!authors.isEmpty() && authors.stream().allMatch(SenderFields.Author::isPlain)) {
+                return SenderFields.written(name, authors).octets();
+            }
+        }
+        return MailLines.field(name, value);
     }
 }

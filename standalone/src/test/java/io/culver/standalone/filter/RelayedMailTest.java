@@ -370,7 +370,7 @@ class RelayedMailTest {
     @Test
     void continuesTheThreadInReplies() throws IOException {
         activate(
-                "require \"vacation\"; vacation :from \"\\\"King, Ada\\\" <a@example.org>\" \"away\";");
+                "require \"vacation\"; vacation :from \"\\\"King, Ada\\\" <ada+king@example.org>\" \"away\";");
 
         deliver("<e..ve@example.com>", "Message-ID: <3@x>\nReferences: <1@x>\n <2@x>\n");
 
@@ -378,7 +378,7 @@ class RelayedMailTest {
         String reply = relay.accepted().getFirst().text();
         List<String> fields =
                 List.of(
-                        "From: \"King, Ada\" <a@example.org>",
+                        "From: \"King, Ada\" <ada+king@example.org>",
                         "To: \"e..ve\"@example.com",
                         "In-Reply-To: <3@x>",
                         "References: <1@x> <2@x> <3@x>");
