@@ -51,7 +51,7 @@ record DailyCheck(
         // could release.
         holds.forEach(it -> store.index(account, it));
         for (Hold hold : holds) {
-            store.matters().of(hold).ifPresent(it -> complete(it, account));
+            store.matters().of(hold).ifPresent(it -> complete(it, account, hold));
         }
         List<Hold> oversized = oversized(account, holds);
         for (Hold hold : holds) {
@@ -60,8 +60,12 @@ record DailyCheck(
         return !oversized.isEmpty();
     }
 
-    private void complete(Matter matter, AccountId account) {
+    private void complete(Matter matter, AccountId account, Hold hold) {
         changes.compare(matter, account);
+        List<AccountId> successors =
+                new Custodian(account, hold.login(), Optional.of(hold))
+                        .successors(directory, store.registry());
+        store.changeMember(matter, account, it -> it.followedBy(successors));
         approvals.finishWithdrawals(matter);
     }
 

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -41,7 +42,8 @@ record AccountScan(
             addGap(Gap.Reason.LATE);
         }
         if (custodian.successors(sources.directory(), sources.registry()).stream()
-                .anyMatch(this::isLeftOut)) {
+                        .anyMatch(this::isLeftOut)
+                || earlierSuccessors().anyMatch(this::isLeftOut)) {
             addGap(Gap.Reason.READDRESSED);
         }
         if (order.isForked(custodian)) {
@@ -79,7 +81,7 @@ record AccountScan(
                 all.names().stream()
                         .filter(it -> sources.access().has(order.officer(), it))
                         .toList();
-        return new HoldStore.Member(all.login(), false, shown, all.people(), false);
+        return new HoldStore.Member(all.login(), false, shown, all.people(), false, List.of());
     }
 
     private void addLog(Head head) {
@@ -172,6 +174,13 @@ record AccountScan(
                     Dossier.directory(custodian) + "/" + file,
                     Stream.concat(Stream.of(Csv.header(header)), lines.stream())::forEach);
         }
+    }
+
+    /** They got mail for an address of this account, also if they have given it up since. */
+    private Stream<AccountId> earlierSuccessors() {
+        return custodian.recorded(sources.registry()).stream()
+                .flatMap(it -> it.successors().stream())
+                .map(it -> new AccountId(UUID.fromString(it)));
     }
 
     private boolean isLeftOut(AccountId account) {

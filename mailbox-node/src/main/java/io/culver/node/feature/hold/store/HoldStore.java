@@ -41,24 +41,38 @@ public record HoldStore(Registry registry, LogPositions positions, Clock clock) 
             boolean oversized,
             List<LoginName> names,
             List<String> people,
-            boolean deleted) {
+            boolean deleted,
+            List<String> successors) {
         /** Of each list; the earliest stay, as an order may name them. */
         private static final int MOST = 200;
 
         public Member(LoginName login, boolean oversized) {
-            this(login, oversized, List.of(), List.of(), false);
+            this(login, oversized, List.of(), List.of(), false, List.of());
         }
 
         public Member named(LoginName other) {
-            return new Member(other, oversized, names, people, deleted);
+            return new Member(other, oversized, names, people, deleted, successors);
         }
 
         public Member sized(boolean isOversized) {
-            return new Member(login, isOversized, names, people, deleted);
+            return new Member(login, isOversized, names, people, deleted, successors);
         }
 
         public Member compared(boolean isDeleted) {
-            return new Member(login, oversized, names, people, isDeleted);
+            return new Member(login, oversized, names, people, isDeleted, successors);
+        }
+
+        public Member followedBy(List<AccountId> others) {
+            return new Member(
+                    login,
+                    oversized,
+                    names,
+                    people,
+                    deleted,
+                    Stream.concat(successors.stream(), others.stream().map(AccountId::toString))
+                            .distinct()
+                            .limit(MOST)
+                            .toList());
         }
 
         public Member knownAs(Set<LoginName> more, Optional<String> person) {
@@ -68,7 +82,8 @@ public record HoldStore(Registry registry, LogPositions positions, Clock clock) 
                     oversized,
                     Stream.concat(names.stream(), sorted).distinct().limit(MOST).toList(),
                     Stream.concat(people.stream(), person.stream()).distinct().limit(MOST).toList(),
-                    deleted);
+                    deleted,
+                    successors);
         }
     }
 
