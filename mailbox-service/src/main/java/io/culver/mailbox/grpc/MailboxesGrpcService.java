@@ -28,6 +28,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxBranch;
 import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
 import io.culver.model.Origin;
 import io.culver.model.Right;
 import io.culver.model.Uid;
@@ -251,7 +252,7 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
         // Front ends before 0.7 pass marks on.
         if (CallOrigin.current() instanceof Origin.Login
                 && change.values().keySet().stream()
-                        .anyMatch(it -> it.isMark() && !UserScripts.isStoredIn(it))) {
+                        .anyMatch(MailboxesGrpcService::isOnlyForCulver)) {
             throw new MailException(
                     MailError.PERMISSION_DENIED, "Users cannot set this annotation");
         }
@@ -266,6 +267,17 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
             }
         }
         Unary.answer(response, SetMetadataResponse.getDefaultInstance());
+    }
+
+    /**
+     * Earlier command lines set the two names of operators by this call, and all front ends refuse
+     * them.
+     */
+    private static boolean isOnlyForCulver(AnnotationName name) {
+        return name.isMark()
+                && !UserScripts.isStoredIn(name)
+                && !name.equals(AnnotationName.SHARED_ACCOUNT)
+                && !name.equals(NameForm.ANNOTATION);
     }
 
     @Override
