@@ -128,11 +128,13 @@ final class AccountScenes {
                                 "console: console password {account:$ada, password:$new, presentPassword:$old, token:$console}")
                         .leaving(
                                 "row console/",
-                                "Only the caller's own login may end with the others: the intruder's is compared."),
+                                "Only the caller's own login may end with the others: the intruder's is compared.")
+                        .gradually("intruder: ", "Other logins end first, as the user has asked."),
                 Scene.of("console: console lock-out {account:$ada, token:$console}")
                         .leaving(
                                 "row console/",
-                                "Only the caller's own login may end with the others: the intruder's is compared."),
+                                "Only the caller's own login may end with the others: the intruder's is compared.")
+                        .gradually("intruder: ", "Other logins end first, as the user has asked."),
                 Scene.of("account login-link {account:$ada}").with(EACH_TIME),
                 new Scene("console sso-end", SignOn::logIn)
                         .with(EACH_TIME, Scene.Trait.SIGN_ON)

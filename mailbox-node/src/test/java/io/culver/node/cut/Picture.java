@@ -71,7 +71,7 @@ final class Picture {
                     "account uidls {account:$ada}");
     private static final Pattern VARYING =
             Pattern.compile(
-                    "\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z|\"(crc32c|size|seconds)\":\"?\\w+\"?,?|[0-9a-f-]{36,}|[\\w+/=-]{40,}|[0-9a-f][0-9a-f-]{11,}|(?<=:)\\d{5}(?=\\\\n)");
+                    "#\\w{3} \\w{3} \\d\\d [0-9:]{8} \\S+ \\d{4}|\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z|\"(crc32c|size|seconds)\":\"?\\w+\"?,?|[0-9a-f-]{36,}|[\\w+/=-]{40,}|[0-9a-f][0-9a-f-]{11,}|(?<=:)\\d{5}(?=\\\\n)");
 
     private final World world;
     private final AccountStore store;

@@ -180,9 +180,9 @@ final class World implements AutoCloseable {
         sessions.put("password", logIn(second, ADA, value("old"), ""));
         sessions.put("app password", logIn(second, ADA, value("password"), ""));
         run("nobody: console login {account:$ada, password:$old}");
-        values.put("console", value("token"));
-        run("nobody: console login {account:$ada, password:$old}");
         values.put("intruder", value("token"));
+        run("nobody: console login {account:$ada, password:$old}");
+        values.put("console", value("token"));
         second.core.accounts().loginHistory().flush();
         clock.advance(Duration.ofMinutes(1));
         values.put("earlier", clock.instant().toString());
