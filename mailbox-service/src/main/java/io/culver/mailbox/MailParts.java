@@ -118,7 +118,7 @@ public record MailParts(
                         new FiltersGrpcService(
                                 owners,
                                 hooks::undelivered,
-                                accounts.recipients().senderRule(),
+                                accounts.recipients().senderRule()::allows,
                                 node.clock()),
                         new MaildropsGrpcService(owners, groups, uidls, node.streaming()),
                         new QuotasGrpcService(owners),

@@ -1,6 +1,5 @@
 package io.culver.mailbox.grpc;
 
-import io.culver.accounts.directory.SenderRule;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
@@ -26,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -37,13 +37,13 @@ public final class FiltersGrpcService extends FiltersGrpc.FiltersImplBase {
 
     private final AccountOwners owners;
     private final BiConsumer<AccountId, Undelivered> undelivered;
-    private final SenderRule senders;
+    private final BiPredicate<AccountId, String> senders;
     private final Clock clock;
 
     public FiltersGrpcService(
             AccountOwners owners,
             BiConsumer<AccountId, Undelivered> undelivered,
-            SenderRule senders,
+            BiPredicate<AccountId, String> senders,
             Clock clock) {
         this.senders = senders;
         this.undelivered = undelivered;
@@ -95,7 +95,7 @@ public final class FiltersGrpcService extends FiltersGrpc.FiltersImplBase {
     @Override
     public void maySendAs(MaySendAsRequest request, StreamObserver<MaySendAsResponse> response) {
         boolean isAllowed =
-                senders.allows(IdCodec.accountId(request.getAccountId()), request.getAddress());
+                senders.test(IdCodec.accountId(request.getAccountId()), request.getAddress());
         Unary.answer(response, MaySendAsResponse.newBuilder().setIsAllowed(isAllowed).build());
     }
 }
