@@ -55,7 +55,8 @@ final class ClusterScenes {
                                 "The directory decides on the kept alias; the row is an index."),
                 Scene.of("event confirm {name:'panel', domain:'a.example', receipts:[$receipt]}")
                         .after(RECEIVER)
-                        .after(ClusterScenes::deliver),
+                        .after(ClusterScenes::deliver)
+                        .with(Scene.Trait.UNCUT),
                 new Scene("start of a task", ClusterScenes::startTask)
                         .gradually(
                                 "row task",

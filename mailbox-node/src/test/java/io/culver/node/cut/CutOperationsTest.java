@@ -103,7 +103,11 @@ class CutOperationsTest {
                         Stream.of(Fault.values()).filter(it -> isChosen.test(it.name())).toList(),
                         takesTurns);
         System.out.println(cuts.count() + " cuts: " + scene.name);
-        assertTrue(cuts.count() > 0 || System.getProperty("faults") != null, "no write was cut");
+        assertTrue(
+                cuts.count() > 0
+                        || scene.traits.contains(Scene.Trait.UNCUT)
+                        || System.getProperty("faults") != null,
+                "no write was cut");
         assertTrue(violations.isEmpty(), () -> String.join("\n", violations));
     }
 }

@@ -64,7 +64,7 @@ final class MailScenes {
                 Scene.of("sieve deactivate {account:$ada}")
                         .after(SCRIPT, "sieve activate {account:$ada, name:'own'}"),
                 Scene.of("sieve delete {account:$ada, name:'own'}").after(SCRIPT),
-                Scene.of("sieve check {script:'keep;'}").with(UNSEEN),
+                Scene.of("sieve check {script:'keep;'}").with(UNSEEN, Scene.Trait.UNCUT),
                 Scene.of("sieve put-global {place:'before', script:'keep;'}")
                         .then("sieve delete-global {place:'before'}"),
                 Scene.of("sieve delete-global {place:'before'}")

@@ -33,6 +33,9 @@ final class Scene {
         /** It changes nothing that is compared. */
         UNSEEN,
 
+        /** It answers before any write, so there is nothing to cut. */
+        UNCUT,
+
         BUCKET,
         SIGN_ON
     }
