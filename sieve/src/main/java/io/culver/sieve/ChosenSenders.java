@@ -12,9 +12,6 @@ import java.util.stream.Stream;
 
 /** Finds the senders that a script names, as far as its text shows. */
 final class ChosenSenders {
-    private static final String WARNING =
-            "The user may not send as %s. Replies and notifications leave under the user's own address, and redirected mail keeps its original sender.";
-
     private ChosenSenders() {}
 
     static Optional<String> warning(List<Call> script, Predicate<String> maySendAs) {
@@ -32,7 +29,13 @@ final class ChosenSenders {
                 .limit(SenderFields.ADDRESSES_MAX)
                 .filter(maySendAs.negate())
                 .findFirst()
-                .map(it -> WARNING.formatted(it));
+                .map(ChosenSenders::warningOf);
+    }
+
+    private static String warningOf(String address) {
+        return "The user may not send as "
+                + address
+                + ". Replies and notifications leave under the user's own address, and redirected mail keeps its original sender.";
     }
 
     private static Stream<Call> all(List<Call> calls) {

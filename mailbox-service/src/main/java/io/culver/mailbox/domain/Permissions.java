@@ -20,8 +20,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -74,7 +74,7 @@ public final class Permissions {
 
     /** As {@link #list()}, but only what these branches need. */
     public List<ListedMailbox> list(List<MailboxBranch> branches) {
-        SortedSet<MailboxName> names = new TreeSet<>();
+        NavigableSet<MailboxName> names = new TreeSet<>();
         for (MailboxBranch branch : branches) {
             Effort.giveWay();
             branch.top()

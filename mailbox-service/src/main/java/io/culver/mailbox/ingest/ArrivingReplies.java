@@ -107,7 +107,7 @@ public final class ArrivingReplies {
                         .filter(it -> threads.contains(it.thread()))
                         .map(NewMessage::email)
                         .distinct()
-                        .sorted(Comparator.comparing(EmailId::value).reversed())
+                        .sorted(Comparator.comparingLong(EmailId::value).reversed())
                         .limit(PARENTS_READ)
                         .toList();
         return store.get(account, emails).found().values().stream()

@@ -174,7 +174,7 @@ class GuestRightsTest extends JmapFixture {
             int stored = 0;
             for (int size : List.of(60_000, 10)) {
                 while (client.command(
-                                "SETMETADATA %s (/shared/n%d {%d+}\r\n%s)"
+                                "SETMETADATA %s (/shared/n%s {%s+}\r\n%s)"
                                         .formatted(shared("Team"), stored, size, "x".repeat(size)))
                         .isOk()) {
                     stored++;

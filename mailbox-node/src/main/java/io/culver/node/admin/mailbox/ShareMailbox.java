@@ -56,6 +56,8 @@ public record ShareMailbox(
         implements Operation<MailboxTopic, ShareMailbox.Changed> {
 
     /**
+     * The rights are stored.
+     *
      * @param warning present if the user keeps access that the change seems to take away
      */
     public record Changed(Optional<String> warning) {}

@@ -30,6 +30,8 @@ public record PutScript(
         implements Operation<SieveTopic, PutScript.Stored> {
 
     /**
+     * The script is stored.
+     *
      * @param warning present if the script names a sender under which its user may not send
      */
     public record Stored(Optional<String> warning) {}
