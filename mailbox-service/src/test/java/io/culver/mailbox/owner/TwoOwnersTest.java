@@ -92,14 +92,16 @@ class TwoOwnersTest {
         rig.create(owners[0], NAME.value());
         rig.append(owners[0], NAME.value(), 500);
         MailboxId mailbox = owners[0].current().mailbox(NAME).orElseThrow().id();
-        AtomicInteger next = new AtomicInteger();
+        // Both have the account in memory and get half of the work, so one of them must lose a
+        // race.
+        assertEquals(500, rows(owners[1]).size());
         Queue<ModSeq> modSeqs = new ConcurrentLinkedQueue<>();
 
         inParallel(
                 THREADS,
                 thread -> {
                     ModSeq last = ModSeq.ZERO;
-                    for (int i = next.getAndIncrement(); i < 1000; i = next.getAndIncrement()) {
+                    for (int i = thread; i < 1000; i += THREADS) {
                         String flag = i % 2 == 0 ? "even" : "odd";
                         Request store =
                                 new Request.StoreFlags(
