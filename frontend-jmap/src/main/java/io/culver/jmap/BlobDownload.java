@@ -37,14 +37,7 @@ final class BlobDownload {
         if (account == null) {
             throw notFound();
         }
-        String type =
-                request.query().getOrDefault("type", List.of()).stream()
-                        .filter(it -> !it.isEmpty())
-                        .findFirst()
-                        .orElse("application/octet-stream");
-        if (!type.matches("[\\w.+!#$&^-]+/[\\w.+!#$&^-]+(;[ -~]*)?")) {
-            throw new RequestError(400, "type must be a media type");
-        }
+        String type = typeOf(request);
         String name = URLDecoder.decode(path.group(3).replace("+", "%2B"), StandardCharsets.UTF_8);
         Blobs blobs =
                 Blobs.forDownload(login.own().emails().user(), TransferMemory.OF_THIS_PROCESS);
@@ -92,6 +85,18 @@ final class BlobDownload {
                 : response.with(
                         "Content-Range",
                         "bytes %s-%s/%s".formatted(sent.offset(), sent.end() - 1, size));
+    }
+
+    private static String typeOf(Request request) {
+        String type =
+                request.query().getOrDefault("type", List.of()).stream()
+                        .filter(it -> !it.isEmpty())
+                        .findFirst()
+                        .orElse("application/octet-stream");
+        if (!type.matches("[\\w.+!#$&^-]+/[\\w.+!#$&^-]+(;[ -~]*)?")) {
+            throw new RequestError(400, "type must be a media type");
+        }
+        return type;
     }
 
     /** Counts as one of the user's streams, as it may read the whole blob. */
