@@ -105,8 +105,14 @@ final class LoginTable {
     }
 
     CasOutcome insert(Keyed row) {
+        BoundStatement statement = withNames(insert.bind(), row, "names", "disabled");
+        for (String column : List.of("names", "disabled")) {
+            // A null would be a tombstone that each scan reads. A row without an account has no
+            // cells to remove.
+            statement = statement.isNull(column) ? statement.unset(column) : statement;
+        }
         return client.conditionallyInTime(
-                withNames(insert.bind(), row, "names", "disabled")
+                statement
                         .setString("login", row.key.value())
                         .setUuid("account", row.entry.account().value())
                         .setString("hash", row.entry.hash().phc()));
