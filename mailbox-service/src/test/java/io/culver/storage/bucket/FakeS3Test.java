@@ -82,6 +82,10 @@ class FakeS3Test extends BucketContract {
         "Enabled,<Expiration><Date>2040-01-01T00:00:00Z</Date></Expiration>,EXPIRY,true",
         "Disabled,<Expiration><Days>90</Days></Expiration>,,true",
         "Enabled,<Transition><StorageClass>GLACIER</StorageClass></Transition>,ARCHIVED,true",
+        "Enabled,<Action><Delete/></Action><Condition><Age>30</Age></Condition>,EXPIRY,true",
+        "Enabled,<Expiration><Weeks>4</Weeks></Expiration>,EXPIRY,true",
+        "Enabled,<AbortIncompleteMultipartUpload><DaysAfterInitiation>1</DaysAfterInitiation></AbortIncompleteMultipartUpload>,,true",
+        "Enabled,<Transition><StorageClass>COLD</StorageClass></Transition>,,true",
         "Enabled,<Transition><StorageClass>STANDARD_IA</StorageClass></Transition>,,true",
         "Enabled,<Expiration><ExpiredObjectDeleteMarker>true</ExpiredObjectDeleteMarker></Expiration>,,true",
         "Enabled,<NoncurrentVersionExpiration><NoncurrentDays>1</NoncurrentDays></NoncurrentVersionExpiration>,,false"
@@ -96,14 +100,15 @@ class FakeS3Test extends BucketContract {
                 "versioning",
                 "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
         assertEquals(
-                new BucketPolicy(Optional.ofNullable(fault), keepsVersions, true),
+                new BucketPolicy(
+                        Optional.ofNullable(fault), keepsVersions, true, action.contains("COLD")),
                 bucket().policy());
     }
 
     @Test
     void saysThatTheKeyMayNotAsk() {
         fake.say("lifecycle", "");
-        assertEquals(new BucketPolicy(Optional.empty(), false, false), bucket().policy());
+        assertEquals(new BucketPolicy(Optional.empty(), false, false, false), bucket().policy());
     }
 
     @Test

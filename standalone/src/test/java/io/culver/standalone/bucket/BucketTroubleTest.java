@@ -76,4 +76,18 @@ class BucketTroubleTest {
                     status);
         }
     }
+
+    @Test
+    void aReadWaitsForABucketThatAsksToSlowDown() throws IOException {
+        try (BucketServer server = new BucketServer(data, bucket, Map.of())) {
+            server.fill(FEW);
+            server.run("objects move");
+        }
+        try (BucketServer server = new BucketServer(data, bucket, Map.of());
+                ImapClient client = server.inbox()) {
+            bucket.slowDown(8);
+            String status = client.command("FETCH 3 BODY[]").status();
+            assertTrue(status.startsWith("OK"), status);
+        }
+    }
 }

@@ -9,10 +9,11 @@ public enum BucketFault {
     FULL("is full"),
     CLOCK("has another time than this node: set the clocks"),
     FORGETS("does not return what it has accepted"),
-    EXPIRY("has a rule that deletes objects: remove the rule"),
+    EXPIRY("has a rule that deletes objects, or that Culver cannot read: remove the rule"),
     ARCHIVED("archives objects, which cannot be read then: remove the rule, and restore them"),
     BUSY("asks for fewer requests"),
-    FOREIGN("belongs to another installation of Culver: give each its own bucket"),
+    FOREIGN(
+            "belongs to another installation of Culver: give each its own bucket; if the store was lost, restore its backup"),
     EMPTY("is empty, or is not the bucket that this store has used: check endpoint and bucket"),
     TWICE("is configured as both the first and the second bucket"),
     COPY(

@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,6 +51,7 @@ public final class FakeS3 implements S3Server {
     private volatile CountDownLatch resumed = new CountDownLatch(0);
     private final Map<String, String> settings = new ConcurrentHashMap<>();
     private volatile Predicate<String> isArchived = _ -> false;
+    private final AtomicInteger slowDowns = new AtomicInteger();
     private volatile boolean isBusy;
     private volatile String sessionToken = "";
 
@@ -109,6 +111,11 @@ public final class FakeS3 implements S3Server {
      */
     public void requireSessionToken(String token) {
         sessionToken = token;
+    }
+
+    /** Responds to so many reads of mail with 503 SlowDown, as Ceph and AWS do. */
+    public void slowDown(int reads) {
+        slowDowns.set(reads);
     }
 
     /** Responds to each PUT with 429, or ends that. */
@@ -175,7 +182,12 @@ public final class FakeS3 implements S3Server {
         }
         switch (name.isEmpty() ? "LIST" : exchange.getRequestMethod()) {
             case "LIST" -> describe(exchange);
-            case "GET" -> get(exchange, name);
+            case "GET" -> {
+                if (name.contains("/") && slowDowns.getAndUpdate(it -> Math.max(0, it - 1)) > 0) {
+                    throw new FakeObjects.Refusal(503, "SlowDown");
+                }
+                get(exchange, name);
+            }
             case "PUT" -> {
                 if (isBusy) {
                     throw new FakeObjects.Refusal(429, "TooManyRequests");

@@ -144,7 +144,10 @@ public final class S3Bucket implements Bucket {
                 Octets.wrap(octets),
                 Objects.requireNonNullElse(response.lastModified(), Instant.EPOCH),
                 time(response.sdkHttpResponse()),
-                response.expiration() != null);
+                response.expiration() != null
+                        || response.sdkHttpResponse()
+                                .firstMatchingHeader("x-goog-expiration")
+                                .isPresent());
     }
 
     private Instant time(SdkHttpResponse response) {
@@ -267,6 +270,7 @@ public final class S3Bucket implements Bucket {
             case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken" ->
                     BucketFault.CREDENTIALS;
             case "InvalidObjectState" -> BucketFault.ARCHIVED;
+            case "SlowDown" -> BucketFault.BUSY; // with the status 503
             case "RequestTimeTooSkewed" -> BucketFault.CLOCK;
             case "QuotaExceeded", "XMinioAdminBucketQuotaExceeded" -> BucketFault.FULL;
             case "AuthorizationHeaderMalformed", "InvalidBucketName" -> BucketFault.UNKNOWN;

@@ -25,6 +25,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /** Reads ranges from whichever bucket has them, within a bound of memory. Thread-safe. */
 final class BucketReads {
@@ -41,6 +42,9 @@ final class BucketReads {
 
     /** How long a read waits for the only one that a failing bucket gets. */
     private static final Duration TRIAL_WAIT = Duration.ofMillis(250);
+
+    /** The first pause after a bucket has asked for fewer requests. It doubles each time. */
+    private static final Duration BACK_OFF = Duration.ofMillis(100);
 
     private final List<Source> sources;
     private final BucketWatch watch;
@@ -280,11 +284,29 @@ final class BucketReads {
             return get(extent);
         }
 
+        /**
+         * A busy bucket answers, so it does not count as failing before the time for the read is
+         * over.
+         */
+        private Optional<Octets> getPatiently(Extent extent) {
+            for (Duration pause = BACK_OFF; ; pause = pause.multipliedBy(2)) {
+                try {
+                    return bucket.get(extent.object(), extent.start(), extent.length())
+                            .map(Bucket.Download::octets);
+                } catch (BucketException e) {
+                    if (e.fault() != BucketFault.BUSY
+                            || Thread.currentThread().isInterrupted()
+                            || pause.multipliedBy(2).compareTo(ObjectLimits.READ_TIME) > 0) {
+                        throw e;
+                    }
+                }
+                LockSupport.parkNanos(pause.toNanos());
+            }
+        }
+
         private Optional<Octets> get(Extent extent) {
             try {
-                Optional<Octets> found =
-                        bucket.get(extent.object(), extent.start(), extent.length())
-                                .map(Bucket.Download::octets);
+                Optional<Octets> found = getPatiently(extent);
                 failures.set(0);
                 return found;
             } catch (BucketException e) {
