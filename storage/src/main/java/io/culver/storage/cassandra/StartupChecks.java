@@ -171,7 +171,7 @@ final class StartupChecks {
                         && (version.getMajor() < 5 || version.compareTo(OLDEST_5) >= 0);
         if (!isFit) {
             throw new UnusableStoreException(
-                    "Cassandra node %s is version %s: upgrade it to 4.1.6, 5.0 or later"
+                    "Cassandra node %s is version %s: upgrade it to 4.1.6, 5.0 or later. Only Apache Cassandra works; ScyllaDB and Amazon Keyspaces, which report 3.x, do not"
                             .formatted(node, version));
         }
     }
