@@ -697,6 +697,8 @@ culver:
     # Accepts mailbox nodes that differ in `datacenter`. An account that is used in more than one datacenter can
     # then lose acknowledged mail.
     allow-several-datacenters: false
+    # Waits until `culver restore` has loaded the keyspace, instead of creating an empty one.
+    await-restore: false
     # Stores messages of up to 16 KiB beside their metadata, which takes fewer statements. Mailbox nodes of
     # version 0.1 do not find such messages. So if 0.1 created the keyspace, turn this on once all nodes are
     # upgraded. See docs/internals/data-model.md#cassandra.

@@ -20,6 +20,7 @@ import io.culver.node.admin.earlier.EarlierTopic;
 import io.culver.node.admin.expiry.ExpiryTopic;
 import io.culver.node.admin.figures.FiguresTopic;
 import io.culver.node.admin.group.GroupTopic;
+import io.culver.node.admin.keys.KeyTopic;
 import io.culver.node.admin.lastbackup.LastBackupTopic;
 import io.culver.node.admin.listing.ListingTopic;
 import io.culver.node.admin.login.LoginTopic;
@@ -127,6 +128,7 @@ public final class MailboxNode implements AutoCloseable {
                                             it.listing,
                                             it.walks.accounts())),
                     topic(DialogueTopic.COMMANDS, it -> new DialogueTopic(it.core.dialogues())),
+                    topic(KeyTopic.COMMANDS, it -> it.keys),
                     topic(ClusterTopic.COMMANDS, MailboxNode::cluster),
                     topic(FiguresTopic.COMMANDS, it -> it.figures),
                     topic(Commands.none(), it -> LastBackupTopic.of(it.core)),
@@ -165,6 +167,7 @@ public final class MailboxNode implements AutoCloseable {
     private final GroupTopic groups;
     private final DomainTopic domains;
     private final FiguresTopic figures;
+    private final KeyTopic keys;
     private final List<Topic> topics = new ArrayList<>();
     private final AtomicBoolean isStopped = new AtomicBoolean();
 
@@ -207,6 +210,7 @@ public final class MailboxNode implements AutoCloseable {
         walks = WalkTopic.of(core, process.mailbox());
         backups = BackupTopic.of(core, buckets, renewals, walks.accounts());
         objects = BucketTopic.of(core, buckets, walks.accounts().jobs());
+        keys = KeyTopic.of(core, buckets.map(ObjectStorage::keys));
         events = WebhookTopic.of(core, settings.outside(), walks.accounts());
         history = AuditTopic.of(core, () -> site.site().known().serves());
         AccessSetting.watchAll(history.trail());
@@ -376,7 +380,8 @@ public final class MailboxNode implements AutoCloseable {
                 tasks,
                 objects,
                 sites::servesNoUsers,
-                events.webhooks()::slowServers);
+                events.webhooks()::slowServers,
+                keys);
     }
 
     public HealthCheck health() {

@@ -3,6 +3,7 @@ package io.culver.storage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * What kind of store a process uses, and its nodes as far as the process knows them.
@@ -11,8 +12,10 @@ import java.util.Optional;
  *     Stores in memory all have the same, as they have no mail to keep.
  * @param nodes empty for a store in this process
  * @param delay how long a small read takes, if this process probes the store
+ * @param randomId of a keyspace, whose {@code id} may be that of another one
  */
-public record StoreLayout(Kind kind, String id, List<Node> nodes, Optional<Duration> delay) {
+public record StoreLayout(
+        Kind kind, String id, List<Node> nodes, Optional<Duration> delay, Optional<UUID> randomId) {
     public enum Kind {
         MEMORY,
         EMBEDDED,
@@ -36,7 +39,7 @@ public record StoreLayout(Kind kind, String id, List<Node> nodes, Optional<Durat
 
     /** A store that is not probed. */
     public StoreLayout(Kind kind, String id, List<Node> nodes) {
-        this(kind, id, nodes, Optional.empty());
+        this(kind, id, nodes, Optional.empty(), Optional.empty());
     }
 
     public StoreLayout {

@@ -4,6 +4,10 @@ package io.culver.storage;
 public final class UnreachableStoreException extends UnusableStoreException {
     private static final long serialVersionUID = 1L;
 
+    public UnreachableStoreException(String message) {
+        super(message);
+    }
+
     public UnreachableStoreException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -63,6 +63,12 @@ public final class SealedCredentials implements CredentialStore {
         store.deleteAll(account);
     }
 
+    /** Whether the account has a credential that none of the keys opens. */
+    public boolean lacksKey(AccountId account) {
+        return store.list(account).stream()
+                .anyMatch(it -> keys.open(it.value(), place(account, it)).isEmpty());
+    }
+
     private Octets seal(AccountId account, StoredCredential credential) {
         return keys.seal(credential.value(), place(account, credential));
     }

@@ -31,7 +31,7 @@ public final class SealedGrantKeys implements GrantRecords {
 
     public SealedGrantKeys(GrantRecords records, SealingKeys keys) {
         this.records = records;
-        this.keys = keys;
+        this.keys = keys.unwatched(); // nobody else needs a private key
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.culver.http.api;
 import io.culver.node.admin.account.RetentionPeriod;
 import io.culver.node.admin.cluster.TuneTables;
 import io.culver.node.admin.domain.SetBrand;
+import io.culver.node.admin.keys.ForgetKey;
 import io.culver.node.admin.listing.SetPerson;
 import io.culver.node.feature.past.RowId;
 import io.culver.node.frame.api.Field;
@@ -116,6 +117,7 @@ final class ValueRules {
                             "([1-9][0-9]{0,3}|[12][0-9]{4}|3[0-5][0-9]{3}|36[0-4][0-9]{2}|36500)d|never|default",
                             "30d"),
                     text("account names separator", "[/.]", "."),
+                    text("cluster forget-key fingerprint", ForgetKey.PATTERN, "3f9c0a7b12de4c55"),
                     text("cluster tune table", String.join("|", TuneTables.TABLES), "slim_meta"),
                     text("event follow share", "[1-9][0-9]?/[1-9][0-9]?", "2/8"),
                     text("account names prefix", "([^./%*" + CONTROLS + "]{1,63}[/.])?", "INBOX."),

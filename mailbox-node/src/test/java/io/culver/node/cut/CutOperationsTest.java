@@ -40,6 +40,8 @@ class CutOperationsTest {
                     "runs 'mailbox share' or 'mailbox sender', or makes one change of a log",
                     "account relink",
                     "resets independent rows, which only logins by LDAP or OpenID read",
+                    "cluster forget-key",
+                    "changes one row by one compare-and-set",
                     "cluster tune",
                     "changes options of tables, and no row");
 

@@ -4,12 +4,14 @@ import io.culver.proto.mailbox.v1.NameStoreRequest;
 import io.culver.proto.mailbox.v1.NameStoreResponse;
 import io.culver.proto.mailbox.v1.WeightsGrpc;
 import io.culver.proto.routing.Nodes;
+import io.culver.storage.StoreLayout;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -27,20 +29,18 @@ public final class SameStore {
 
     private final Nodes nodes;
     private final String store;
+    private final String randomId;
     private final long started = System.nanoTime();
     private final Semaphore changes = new Semaphore(0);
 
     /** The ready nodes that have answered since they became ready. */
     private final Set<String> checked = ConcurrentHashMap.newKeySet();
 
-    /**
-     * Asks no node yet.
-     *
-     * @param store the id of this node's store
-     */
-    public SameStore(Nodes nodes, String store) {
+    /** Asks no node yet. */
+    public SameStore(Nodes nodes, StoreLayout layout) {
         this.nodes = nodes;
-        this.store = store;
+        store = layout.id();
+        randomId = layout.randomId().map(UUID::toString).orElse("");
         nodes.ring().listen(this::nodesChanged);
     }
 
@@ -51,7 +51,11 @@ public final class SameStore {
 
     /** What this node tells the others. */
     NameStoreResponse answer() {
-        return NameStoreResponse.newBuilder().setStore(store).setAgeMillis(ageMillis()).build();
+        return NameStoreResponse.newBuilder()
+                .setStore(store)
+                .setRandomId(randomId)
+                .setAgeMillis(ageMillis())
+                .build();
     }
 
     private long ageMillis() {
@@ -89,14 +93,19 @@ public final class SameStore {
         for (Map.Entry<String, Future<NameStoreResponse>> call : calls.entrySet()) {
             Optional<String> conflict =
                     answerOf(call.getKey(), call.getValue())
-                            .filter(it -> !it.getStore().equals(store))
+                            .filter(this::isOther)
                             .filter(it -> it.getAgeMillis() >= ownAgeMillis)
-                            .map(it -> describe(call.getKey(), it.getStore()));
+                            .map(it -> describe(call.getKey(), it));
             if (conflict.isPresent()) {
                 return conflict;
             }
         }
         return Optional.empty();
+    }
+
+    private boolean isOther(NameStoreResponse theirs) {
+        return !theirs.getStore().equals(store)
+                || !(theirs.getRandomId().isEmpty() || theirs.getRandomId().equals(randomId));
     }
 
     private Future<NameStoreResponse> ask(String node) {
@@ -118,7 +127,11 @@ public final class SameStore {
         }
     }
 
-    private String describe(String node, String theirs) {
+    private String describe(String node, NameStoreResponse other) {
+        String theirs =
+                other.getStore().equals(store)
+                        ? "a keyspace of the same name in another cluster"
+                        : other.getStore();
         return "mailbox node %s uses another store: it has %s, and this node has %s; give all nodes of culver.mailbox.target the same Cassandra and keyspace. The node that keeps running can be the wrong one: see \"Nodes with different stores\" in the manual"
                 .formatted(node, theirs, store);
     }

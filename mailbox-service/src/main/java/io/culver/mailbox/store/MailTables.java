@@ -134,7 +134,7 @@ public final class MailTables {
                     new StoredTable(
                             "home",
                             List.of(),
-                            new Bound("1", "none"),
+                            new Bound("2", "none"),
                             Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY)),
                     new StoredTable(
                             "schema_version",

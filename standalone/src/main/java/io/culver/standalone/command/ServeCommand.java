@@ -3,6 +3,7 @@ package io.culver.standalone.command;
 import io.culver.standalone.config.ConfigFile;
 import io.culver.standalone.server.ConfigurationCheck;
 import io.culver.standalone.server.CulverServer;
+import io.culver.standalone.server.StoredKeysCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code culver serve}: runs a server with the given configuration. */
@@ -69,6 +71,12 @@ public final class ServeCommand implements Callable<Integer> {
                             + " server is not disturbed.")
     private boolean isCheck;
 
+    @Option(
+            names = "--with-store",
+            description =
+                    "With --check: also logs in to Cassandra, and fails if the store needs a key that is not configured.")
+    private boolean checksStore;
+
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Override
@@ -82,8 +90,14 @@ public final class ServeCommand implements Callable<Integer> {
         ServerOptions.put(values, "culver.role", role);
         ServerOptions.put(values, "culver.imap.certificate", text(certificate));
         ServerOptions.put(values, "culver.imap.key", text(key));
+        if (checksStore && !isCheck) {
+            throw new ParameterException(spec.commandLine(), "--with-store needs --check");
+        }
         if (isCheck) {
             ConfigurationCheck.run(values);
+            if (checksStore) {
+                spec.commandLine().getOut().println(StoredKeysCheck.run(values));
+            }
             spec.commandLine().getOut().println("the configuration can be used");
             spec.commandLine().getOut().flush();
             return 0;

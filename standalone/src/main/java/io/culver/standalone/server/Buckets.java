@@ -1,6 +1,7 @@
 package io.culver.standalone.server;
 
 import io.culver.model.DataSize;
+import io.culver.node.admin.keys.KeyFile;
 import io.culver.node.feature.bucket.access.ObjectsConfig;
 import io.culver.node.feature.bucket.domain.ObjectTimes;
 import io.culver.standalone.config.BucketSettings;
@@ -41,7 +42,7 @@ public final class Buckets {
             return Optional.empty();
         }
 
-        SealingKeys keys = KeyFiles.read("culver.objects.keys", settings.keys());
+        SealingKeys keys = KeyFiles.read(KeyFile.OBJECTS, settings.keys());
         try {
             var times =
                     new ObjectTimes(

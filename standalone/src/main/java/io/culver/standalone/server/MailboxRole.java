@@ -3,6 +3,7 @@ package io.culver.standalone.server;
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.history.Countries;
 import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.store.Registry;
 import io.culver.lmtp.relay.SmtpSubmission;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.NodeEnvironment;
@@ -18,6 +19,8 @@ import io.culver.node.MailboxNode;
 import io.culver.node.NodeSettings;
 import io.culver.node.admin.account.RetentionRange;
 import io.culver.node.admin.cluster.HealthCheck;
+import io.culver.node.admin.keys.KeyFile;
+import io.culver.node.admin.keys.KeyRecord;
 import io.culver.node.admin.sieve.RelaySetting;
 import io.culver.node.feature.bucket.access.ObjectsConfig;
 import io.culver.node.frame.api.Sensors;
@@ -100,7 +103,7 @@ final class MailboxRole {
                         own -> open(new SearchServiceClient(search), peers, around.apply(own)));
         MailboxNode node = started.node();
         new SitePort(process).listen(node);
-        var store = new SameStore(nodes, node.core().mail().store().layout().get().id());
+        var store = new SameStore(nodes, node.core().mail().store().layout().get());
         var membership =
                 new Membership(
                         times,
@@ -172,6 +175,9 @@ final class MailboxRole {
         NodeSettings ofTopics = ofTopics();
         Store store = closers.add(Stores.open(settings, tracing.telemetry(), process.meters()));
 
+        Registry registry = store.accounts().registry();
+        KeyRecord.watch(registry, KeyFile.CREDENTIALS, config.accounts().credentialKeys());
+        objects.ifPresent(it -> KeyRecord.watch(registry, KeyFile.OBJECTS, it.keys()));
         IdentitySources identities = Identities.of(settings, process.clock(), closers);
         Supplier<MailboxNode> node =
                 () ->
@@ -233,8 +239,7 @@ final class MailboxRole {
                             settings.accounts().checkedDomain(),
                             LoginConfigs.usesScram(settings.login()),
                             countries(mailbox.countryDatabase()),
-                            KeyFiles.read(
-                                    "culver.mailbox.credential-keys", mailbox.credentialKeys()));
+                            KeyFiles.read(KeyFile.CREDENTIALS, mailbox.credentialKeys()));
             return new MailboxServiceConfig(
                     accounts,
                     MailboxServiceConfig.heapShare(mailbox.accountHeapPercent()),

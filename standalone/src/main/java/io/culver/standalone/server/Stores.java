@@ -9,8 +9,10 @@ import io.culver.standalone.config.CassandraSettings;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.config.StoreKind;
+import io.culver.storage.UnreachableStoreException;
 import io.culver.storage.cassandra.AcceptedRisks;
 import io.culver.storage.cassandra.CassandraConfig;
+import io.culver.storage.cassandra.ClusterSurvey;
 import io.culver.storage.embedded.EmbeddedConfig;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
@@ -40,10 +42,14 @@ public final class Stores {
             return Optional.empty(); // without the time that reading all settings takes
         }
         try (Settings settings = Settings.of(values)) {
-            return StoreKind.parse(settings.server().store()) == StoreKind.CASSANDRA
-                    ? Optional.of(config(settings.cassandra()))
-                    : Optional.empty();
+            return cassandra(settings);
         }
+    }
+
+    static Optional<CassandraConfig> cassandra(Settings settings) {
+        return StoreKind.parse(settings.server().store()) == StoreKind.CASSANDRA
+                ? Optional.of(config(settings.cassandra()))
+                : Optional.empty();
     }
 
     static Store open(Settings settings, OpenTelemetry telemetry, MeterRegistry meters) {
@@ -51,10 +57,27 @@ public final class Stores {
             case EMBEDDED -> embedded(settings);
             case CASSANDRA -> {
                 CassandraConfig config = config(settings.cassandra());
+                if (settings.cassandra().awaitRestore()) {
+                    var _ = StoreWait.open(() -> requireRestored(config));
+                }
                 yield StoreWait.open(() -> CassandraStore.openToServe(config, telemetry, meters));
             }
             case MEMORY -> MemoryStore.open();
         };
+    }
+
+    /**
+     * A restore marks the keyspace before it records any version, so the versions are read first.
+     */
+    private static CassandraConfig requireRestored(CassandraConfig config) {
+        try (var cluster = new ClusterSurvey(config)) {
+            if (cluster.schemaVersions().isEmpty() || cluster.restoring().isPresent()) {
+                throw new UnreachableStoreException(
+                        "culver.cassandra.await-restore is on, and keyspace %s is not restored yet"
+                                .formatted(config.keyspace()));
+            }
+            return config;
+        }
     }
 
     private static Store embedded(Settings settings) {

@@ -114,7 +114,7 @@ class ConfigFileTest {
                 audit: 6s
                 round: 7s
               embedded: {cache-mebibytes: 6, upgrade-format: true, scrub-interval: 3d}
-              cassandra: {contact-points: "h:7", datacenter: d, keyspace: s, replication-factor: 3, username: u, password-file: p, authority: a, check-hosts: false, certificate: c, key: k, allow-periodic-sync: true, allow-several-datacenters: true, join-small-messages: true}
+              cassandra: {contact-points: "h:7", datacenter: d, keyspace: s, replication-factor: 3, username: u, password-file: p, authority: a, check-hosts: false, certificate: c, key: k, allow-periodic-sync: true, allow-several-datacenters: true, join-small-messages: true, await-restore: true}
               management: {enabled: true, address: m, port: 8, expected-processes: e}
               tracing: {endpoint: "http://c:4317", ratio: 0.5}
             """;
@@ -131,6 +131,7 @@ class ConfigFileTest {
                     true,
                     "",
                     "",
+                    false,
                     false,
                     false,
                     false);
@@ -379,7 +380,8 @@ class ConfigFileTest {
             assertEquals(new EmbeddedSettings(6, true, Duration.ofDays(3)), settings.embedded());
             assertEquals(
                     new CassandraSettings(
-                            "h:7", "d", "s", 3, "u", "p", "a", false, "c", "k", true, true, true),
+                            "h:7", "d", "s", 3, "u", "p", "a", false, "c", "k", true, true, true,
+                            true),
                     settings.cassandra());
             assertEquals(new ManagementSettings(true, "m", 8, "e"), settings.management());
             assertEquals(new TracingSettings("http://c:4317", 0.5), settings.tracing());

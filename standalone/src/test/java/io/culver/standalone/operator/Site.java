@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.access.ExtraCredential;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.Registry;
 import io.culver.file.PrivateFiles;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
@@ -143,6 +144,10 @@ final class Site implements AutoCloseable {
 
     void sweep(AccountId account) {
         server.node().orElseThrow().core().mail().owners().retention().sweep(account);
+    }
+
+    Registry registry() {
+        return server.node().orElseThrow().core().accounts().store().registry();
     }
 
     void restart(String... others) throws IOException {

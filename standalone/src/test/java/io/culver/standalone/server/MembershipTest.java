@@ -294,7 +294,7 @@ class MembershipTest {
                         nodes,
                         peers,
                         new Roster("", Clock.systemUTC()),
-                        new SameStore(nodes, store.layout().get().id()),
+                        new SameStore(nodes, store.layout().get()),
                         meters);
         InetSocketAddress address = Addresses.parse("node", name);
         var services =

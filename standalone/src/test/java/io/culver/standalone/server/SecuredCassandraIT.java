@@ -1,6 +1,7 @@
 package io.culver.standalone.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,8 +13,14 @@ import io.culver.model.BlobId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.node.admin.keys.KeyFile;
+import io.culver.node.admin.keys.KeyRecord;
+import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.Settings;
 import io.culver.storage.UnusableStoreException;
+import io.culver.storage.cassandra.ClusterSurvey;
+import io.culver.storage.codec.SealingKeys;
 import io.culver.testkit.proof.Proof;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
@@ -81,6 +88,41 @@ class SecuredCassandraIT {
             assertEquals(
                     Optional.empty(), store.accounts().directory().find(new LoginName("anne")));
         }
+    }
+
+    @Test
+    void theCheckRefusesAFileThatLacksAKeyOfTheStore() throws IOException, InterruptedException {
+        String key = "A".repeat(43) + "=";
+        Path file = Files.writeString(folder.resolve("keys"), key);
+        Map<String, Object> values = cassandra.settings();
+        values.putAll(
+                Map.of(
+                        "culver.cassandra.keyspace",
+                        "keyed",
+                        "culver.cassandra.replication-factor",
+                        1,
+                        KeyFile.CREDENTIALS,
+                        file.toString()));
+        assertTrue(StoredKeysCheck.run(values).startsWith("no key"));
+        try (var survey = new ClusterSurvey(Stores.cassandra(values).orElseThrow())) {
+            assertEquals(Map.of(), survey.tables());
+        }
+        SealingKeys keys = KeyFiles.read("", file.toString());
+        try (Store store = open(Map.of("keyspace", "keyed"));
+                Store again = open(Map.of("keyspace", "keyed"))) {
+            assertEquals(
+                    store.layout().get().randomId().orElseThrow(),
+                    again.layout().get().randomId().orElseThrow());
+            KeyRecord.watch(store.accounts().registry(), KeyFile.CREDENTIALS, keys);
+            assertNotEquals(Octets.EMPTY, keys.seal(Octets.EMPTY, new byte[0]));
+        }
+        assertTrue(StoredKeysCheck.run(values).startsWith("no key"));
+
+        Files.writeString(file, "B" + key.substring(1));
+        String refusal =
+                assertThrows(ConfigurationException.class, () -> StoredKeysCheck.run(values))
+                        .toString();
+        assertTrue(refusal.contains(keys.fingerprints().getFirst()), refusal);
     }
 
     /** Cassandra refuses in the same way if the node with the permissions is down. */

@@ -7,6 +7,7 @@ import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
+import io.culver.model.Octets;
 import io.culver.storage.UnusableStoreException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
@@ -39,6 +40,11 @@ public final class ClusterSurvey implements AutoCloseable {
             """
             SELECT table_name, id, gc_grace_seconds FROM system_schema.tables WHERE keyspace_name = ?
             """;
+    private static final String REGISTRY_ROW =
+            """
+            SELECT value FROM registry WHERE section = ? AND name = ?
+            """;
+
     private static final String VERSIONS = "schema_version";
 
     /** Added to {@code gc_grace_seconds}, so that the usual value is known after a failure. */
@@ -161,6 +167,16 @@ public final class ClusterSurvey implements AutoCloseable {
                 ? read(() -> versions.find(SchemaMigrator.RESTORING))
                         .map(SchemaVersionTable.Work::runner)
                 : Optional.empty();
+    }
+
+    /** The value of a row of the registry; absent also if the keyspace has no registry. */
+    public Optional<Octets> registryValue(String section, String name) {
+        if (!tables().containsKey("registry")) {
+            return Optional.empty();
+        }
+        String select = new Keyspace(config.keyspace()).qualify(REGISTRY_ROW);
+        return read(() -> Optional.ofNullable(session.execute(select, section, name).one()))
+                .map(it -> Columns.octets(it, "value"));
     }
 
     /** The {@code gc_grace_seconds} of the keyspace's tables, by name. */

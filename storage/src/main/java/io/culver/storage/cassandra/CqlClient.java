@@ -122,22 +122,32 @@ public final class CqlClient implements AutoCloseable {
     }
 
     /** The nodes of all datacenters, as the driver knows them. Sends nothing. */
-    public StoreLayout layout(String storeId) {
+    public StoreLayout layout(String storeId, UUID randomId) {
         return new StoreLayout(
                 StoreLayout.Kind.CASSANDRA,
                 storeId,
                 session.getMetadata().getNodes().values().stream().map(this::describe).toList(),
-                probes.map(NodeProbes::storeDelay));
+                probes.map(NodeProbes::storeDelay),
+                Optional.of(randomId));
     }
 
     /**
-     * The keyspace, with the id of one of its tables. Cassandra gives each new table a new id, so a
-     * keyspace of the same name differs, too.
+     * The keyspace, with the id of one of its tables. Nodes before 0.7 know their store only by
+     * this.
      */
     public String readStoreId() {
         String keyspace = session.getKeyspace().orElseThrow().asInternal();
         Row table = Objects.requireNonNull(session.execute(LOG_TABLE, keyspace).one(), LOG_TABLE);
         return "the keyspace %s (%s)".formatted(keyspace, table.getUuid("id"));
+    }
+
+    /**
+     * What tells this store from all others, also where Cassandra derives the ids of tables from a
+     * counter.
+     */
+    public UUID readRandomId() {
+        var keyspace = new Keyspace(session.getKeyspace().orElseThrow().asInternal());
+        return new HomeTable(session, keyspace).findOrCreateId();
     }
 
     private StoreLayout.Node describe(Node node) {

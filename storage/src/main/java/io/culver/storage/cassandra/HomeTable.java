@@ -6,8 +6,13 @@ import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import java.util.Objects;
+import java.util.UUID;
 
-/** Table {@code home}: one row with the data centre in which all accounts are written. */
+/**
+ * Table {@code home}, which a restore does not load. Row 0 has the data centre in which all
+ * accounts are written, and row 1 the random id of the store. A table of its own for that would
+ * keep earlier versions from taking backups.
+ */
 final class HomeTable {
     private static final String SELECT =
             """
@@ -16,6 +21,16 @@ final class HomeTable {
     private static final String INSERT =
             """
             INSERT INTO home (id, datacenter) VALUES (0, ?) IF NOT EXISTS
+            """;
+
+    private static final String SELECT_ID =
+            """
+            SELECT datacenter FROM home WHERE id = 1
+            """;
+
+    private static final String INSERT_ID =
+            """
+            INSERT INTO home (id, datacenter) VALUES (1, ?) IF NOT EXISTS
             """;
 
     private final CqlSession session;
@@ -44,6 +59,20 @@ final class HomeTable {
         return claim.wasApplied()
                 ? datacenter
                 : Columns.text(Objects.requireNonNull(claim.one()), "datacenter");
+    }
+
+    /** Returns the id of the store, which gets one if it has none yet. */
+    UUID findOrCreateId() {
+        Row stored = session.execute(statement(SELECT_ID)).one();
+        if (stored == null) {
+            UUID id = UUID.randomUUID();
+            ResultSet claim = session.execute(statement(INSERT_ID, id.toString()));
+            if (claim.wasApplied()) {
+                return id;
+            }
+            stored = Objects.requireNonNull(claim.one());
+        }
+        return UUID.fromString(Columns.text(stored, "datacenter"));
     }
 
     private SimpleStatement statement(String cql, Object... values) {

@@ -3,8 +3,10 @@ package io.culver.storage.codec;
 import io.culver.model.Octets;
 import io.culver.model.Sha256;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import javax.crypto.AEADBadTagException;
@@ -37,6 +39,14 @@ public final class SealingKey {
             throw new IllegalArgumentException("a key has " + OCTETS + " octets");
         }
         key = new SecretKeySpec(octets, "AES");
+    }
+
+    /** Names the key, and tells nothing about it. */
+    public String fingerprint() {
+        byte[] hash =
+                Sha256.hmac(key.getEncoded())
+                        .doFinal("fingerprint".getBytes(StandardCharsets.US_ASCII));
+        return HexFormat.of().formatHex(hash, 0, Long.BYTES);
     }
 
     /** A key that only those know who have both this key and the seed. RFC 2104 */

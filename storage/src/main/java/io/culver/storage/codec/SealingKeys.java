@@ -15,6 +15,7 @@ public final class SealingKeys {
 
     private final List<SealingKey> keys;
     private final RandomGenerator random;
+    private volatile Runnable beforeSealing = () -> {};
 
     private SealingKeys(List<SealingKey> keys, RandomGenerator random) {
         this.keys = keys;
@@ -43,6 +44,21 @@ public final class SealingKeys {
         return parse(List.of(), new SecureRandom());
     }
 
+    /** In the order of the keys. */
+    public List<String> fingerprints() {
+        return keys.stream().map(SealingKey::fingerprint).toList();
+    }
+
+    /** Runs this before the first key seals a value. If it fails, nothing is sealed. */
+    public void watch(Runnable beforeSealing) {
+        this.beforeSealing = beforeSealing;
+    }
+
+    /** The same keys, for values whose loss does no harm. */
+    public SealingKeys unwatched() {
+        return new SealingKeys(keys, random);
+    }
+
     public boolean isEmpty() {
         return keys.isEmpty();
     }
@@ -56,6 +72,7 @@ public final class SealingKeys {
         if (keys.isEmpty()) {
             return value;
         }
+        beforeSealing.run();
         Octets sealed = keys.getFirst().seal(value.asReadOnlyBuffer(), place, random);
         return Octets.wrap(
                 ByteBuffer.allocate(1 + sealed.size()).put(SEALED).put(sealed.shared()).array());

@@ -6,6 +6,7 @@ import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.watch.Watches;
+import io.culver.node.admin.keys.KeyTopic;
 import io.culver.node.admin.lastbackup.LastBackup;
 import io.culver.node.feature.bucket.BucketTopic;
 import io.culver.node.feature.bucket.ObjectCommands;
@@ -57,7 +58,8 @@ public record ClusterTopic(
             TaskTopic tasks,
             BucketTopic objects,
             BooleanSupplier isStandby,
-            Supplier<List<String>> slowWebhooks) {
+            Supplier<List<String>> slowWebhooks,
+            KeyTopic keys) {
         return new ClusterTopic(
                 core.node().peers(),
                 core.watches(),
@@ -76,7 +78,7 @@ public record ClusterTopic(
                         .blobs()
                         .compaction()
                         .map(it -> new UntunedTables(it, core.node().meters())),
-                healthOf(core, process, objects.configured(), isStandby, slowWebhooks));
+                healthOf(core, process, objects.configured(), isStandby, slowWebhooks, keys));
     }
 
     @Override
@@ -89,7 +91,8 @@ public record ClusterTopic(
             Surroundings process,
             Optional<ObjectCommands> objects,
             BooleanSupplier isStandby,
-            Supplier<List<String>> slowWebhooks) {
+            Supplier<List<String>> slowWebhooks,
+            KeyTopic keys) {
         Clock clock = core.node().clock();
         AccountDirectory directory = core.accounts().store().directory();
         var probe = new StoreProbe(it -> directory.findQuickly(it), core.threads());
@@ -99,7 +102,8 @@ public record ClusterTopic(
                         core.mail().store().layout(),
                         () -> objects.map(ObjectCommands::slow).orElse(List.of()),
                         core.accounts()::hasLdapFailed,
-                        () -> slowServers(core, slowWebhooks.get()));
+                        () -> slowServers(core, slowWebhooks.get()),
+                        keys::missing);
         var check =
                 new HealthCheck(
                         symptoms,

@@ -8,8 +8,9 @@ import java.util.Optional;
  * A part that is there, but slow or wrong.
  *
  * @param part {@code mailbox}, {@code search}, {@code cassandra}, {@code store}, {@code bucket},
- *     {@code ldap}, {@code relay}, {@code webhook} or {@code front-end}
- * @param name of the node, bucket, receiver or process; empty for the other parts
+ *     {@code ldap}, {@code relay}, {@code webhook}, {@code key} or {@code front-end}
+ * @param name of the node, bucket, receiver or process, or the setting and fingerprint of a key;
+ *     empty for the other parts
  * @param millis the delay, or how far the clock is ahead; otherwise 0
  * @param by a process that avoids the node
  * @param passedOver whether the answering node sends it no work
@@ -23,7 +24,8 @@ public record Symptom(
         RECOVERING,
         AVOIDED,
         CLOCK,
-        FAILING
+        FAILING,
+        MISSING
     }
 
     static Symptom of(Kind kind, String part, String name, Duration time, boolean passedOver) {
@@ -53,6 +55,7 @@ public record Symptom(
                     case RECOVERING -> "was slow, and returns once it stays sound";
                     case AVOIDED -> "not reached or passed over by " + by.orElse("");
                     case FAILING -> "has failed in the last minute";
+                    case MISSING -> "the store needs it, but a mailbox node lacks it";
                     case CLOCK -> "its clock is " + time() + (millis > 0 ? " ahead" : " behind");
                 };
         return subject() + ": " + state + (passedOver ? "; passed over" : "");

@@ -29,13 +29,15 @@ import java.util.function.Supplier;
  *
  * @param slowBuckets their names
  * @param slowServers the other outside servers that the node's topics find slow
+ * @param missingKeys each as a setting and a fingerprint
  */
 record Symptoms(
         Surroundings process,
         Supplier<StoreLayout> layout,
         Supplier<List<String>> slowBuckets,
         BooleanSupplier hasLdapFailed,
-        Supplier<List<String>> slowServers) {
+        Supplier<List<String>> slowServers,
+        Supplier<List<String>> missingKeys) {
     /** If each clock is this near to the middle one, any two differ by at most half a minute. */
     private static final Duration CLOCK_ERROR = Duration.ofSeconds(15);
 
@@ -44,6 +46,7 @@ record Symptoms(
     private static final String FRONT_END = "front-end";
     private static final String LDAP = "ldap";
     private static final String BUCKET = "bucket";
+    private static final String KEY = "key";
     private static final String SLOW = "slow ";
 
     List<Symptom> find() {
@@ -115,6 +118,7 @@ record Symptoms(
     List<String> sickNeighbours() {
         Set<String> own = new TreeSet<>(hasLdapFailed.getAsBoolean() ? List.of(LDAP) : List.of());
         slowBuckets.get().forEach(it -> own.add(BUCKET + " " + it));
+        missingKeys.get().forEach(it -> own.add(KEY + " " + it));
         slowServers.get().forEach(it -> own.add(SLOW + it));
         process.sensors().slowServers().get().forEach(it -> own.add(SLOW + it));
         for (ProbeService.Report caller : callers()) {
@@ -130,6 +134,14 @@ record Symptoms(
         for (String it : all) {
             if (it.equals(LDAP)) {
                 found.add(Symptom.of(Kind.FAILING, LDAP, "", Duration.ZERO, false));
+            } else if (it.startsWith(KEY + " ")) {
+                found.add(
+                        Symptom.of(
+                                Kind.MISSING,
+                                KEY,
+                                it.substring(KEY.length() + 1),
+                                Duration.ZERO,
+                                false));
             } else if (it.startsWith(SLOW)) {
                 String server = it.substring(SLOW.length());
                 String part = server.split(" ", 2)[0];

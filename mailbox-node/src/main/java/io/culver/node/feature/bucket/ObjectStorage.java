@@ -8,6 +8,7 @@ import io.culver.mailbox.round.Rounds;
 import io.culver.mailbox.search.LargeFiles;
 import io.culver.mailbox.store.Store;
 import io.culver.model.MailException;
+import io.culver.node.admin.keys.KeyFile;
 import io.culver.node.feature.bucket.access.KeyDeleter;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
 import io.culver.node.feature.bucket.access.ParcelRecords;
@@ -146,6 +147,12 @@ public final class ObjectStorage implements OutsideContents, AutoCloseable {
     @Override
     public void close() {
         background.forEach(Thread::interrupt);
+    }
+
+    /** The operator's keys for old mail. */
+    public KeyFile keys() {
+        return new KeyFile(
+                KeyFile.OBJECTS, environment.config().keys(), environment.keys()::lacksKey);
     }
 
     List<String> risks() {

@@ -43,7 +43,12 @@ class HealthCheckTest {
     private final HealthCheck check =
             new HealthCheck(
                     new Symptoms(
-                            process, MemoryStore.open().layout(), List::of, () -> false, List::of),
+                            process,
+                            MemoryStore.open().layout(),
+                            List::of,
+                            () -> false,
+                            List::of,
+                            List::of),
                     new StoreWatch(responds::get, Runnable::run, clock),
                     () -> false,
                     () -> false,

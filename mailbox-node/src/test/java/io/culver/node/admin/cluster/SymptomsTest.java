@@ -156,7 +156,8 @@ class SymptomsTest {
                         MemoryStore.open().layout(),
                         () -> slowBuckets,
                         () -> false,
-                        () -> slowServers);
+                        () -> slowServers,
+                        List::of);
         return new HealthCheck(
                 symptoms,
                 new StoreWatch(() -> true, Runnable::run, clock),

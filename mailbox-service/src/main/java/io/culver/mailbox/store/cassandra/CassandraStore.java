@@ -68,6 +68,7 @@ public final class CassandraStore {
                 size -> joinsSmallMessages && size.octets() <= SMALL_OCTETS;
         var blobs = new CassandraBlobStore(new BlobChunkTable(client), metas, isBesideMeta, true);
         String id = client.readStoreId();
+        UUID randomId = client.readRandomId();
         AccountStore accounts = CassandraAccountStore.on(client);
         var times = new SettingTimes(accounts.registry(), client::timestamp);
         return new Store(
@@ -84,7 +85,7 @@ public final class CassandraStore {
                 accounts,
                 StoreBackup.NONE,
                 LostChanges.NONE,
-                () -> client.layout(id),
+                () -> client.layout(id, randomId),
                 client::close);
     }
 }

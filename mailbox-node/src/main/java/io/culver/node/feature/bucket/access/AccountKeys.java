@@ -65,6 +65,13 @@ public final class AccountKeys {
                 .isPresent();
     }
 
+    /** Whether none of the operator's keys opens that of the account. */
+    public boolean lacksKey(AccountId account) {
+        return records.key(account)
+                .filter(it -> operator.open(it, place(account)).isEmpty())
+                .isPresent();
+    }
+
     private Octets create(AccountId account) {
         byte[] octets = new byte[1 + SealingKey.OCTETS];
         random.nextBytes(octets);
