@@ -99,7 +99,7 @@ public final class ClusterBackup {
         Plan plan = beginning.plan();
         var copy = new SharedCopy(plan, directory, commands, progress);
         try {
-            storage.requireSameKeyspace(plan);
+            storage.requireSameStore(plan, StoreIdFile.read(directory).orElseThrow());
             copy.begin();
             DeletionsMeanwhile deletions;
             try {
@@ -202,6 +202,7 @@ public final class ClusterBackup {
         Plan plan;
         Recorded recorded;
         long accounts;
+        UUID storeId;
         try (var cluster = new ClusterSurvey(config)) {
             List<Member> nodes = cluster.members(); // first, as it names a node that is down
             List<Integer> schema = cluster.schemaVersions();
@@ -214,7 +215,10 @@ public final class ClusterBackup {
                         "a newer version of Culver has upgraded keyspace %s: take the backup with that version",
                         config.keyspace());
             }
-            accounts = countAccounts();
+            try (Store store = openStore()) {
+                accounts = countAccounts(store);
+                storeId = store.layout().get().randomId().orElseThrow();
+            }
             long milliseconds = cluster.now().toEpochMilli();
             recorded = recorded(); // adds the tables of this version
             plan =
@@ -234,15 +238,17 @@ public final class ClusterBackup {
             PrivateFiles.createDirectories(directory.resolve(node.address()));
         }
         AccountCount.write(directory, accounts);
+        StoreIdFile.write(directory, storeId);
         return beginning;
     }
 
-    private long countAccounts() {
+    private Store openStore() {
+        return CassandraStore.open(config, OpenTelemetry.noop(), new SimpleMeterRegistry());
+    }
+
+    private static long countAccounts(Store store) {
         var count = new AtomicLong();
-        try (Store store =
-                CassandraStore.open(config, OpenTelemetry.noop(), new SimpleMeterRegistry())) {
-            store.accounts().directory().forEach(_ -> count.incrementAndGet());
-        }
+        store.accounts().directory().forEach(_ -> count.incrementAndGet());
         return count.get();
     }
 
@@ -251,8 +257,7 @@ public final class ClusterBackup {
      */
     private Recorded recorded() {
         List<Deletion> all = new ArrayList<>();
-        try (Store store =
-                CassandraStore.open(config, OpenTelemetry.noop(), new SimpleMeterRegistry())) {
+        try (Store store = openStore()) {
             store.accounts().directory().forEachDeletion(all::add);
             Optional<Installation> objects =
                     new ParcelRecords(store.parcels(), new SecureRandom()).installation();
@@ -340,8 +345,7 @@ public final class ClusterBackup {
     private Instant declareWhole(Manifest manifest) throws IOException {
         manifest.writeTo(directory);
         Instant begun = manifest.plan().begun();
-        try (Store store =
-                CassandraStore.open(config, OpenTelemetry.noop(), new SimpleMeterRegistry())) {
+        try (Store store = openStore()) {
             new LastBackup(begun).writeTo(store.accounts().registry());
         } catch (UnusableStoreException | MailException e) {
             progress.step("the metric will not show this backup: " + e.getMessage());

@@ -8,7 +8,6 @@ import io.culver.node.feature.backup.RestoredStore;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -20,7 +19,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
@@ -83,7 +81,7 @@ public final class ClusterRestore {
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             keepTombstones(plan, true);
             if (nodes.isPresent()) {
-                nodes.get().load(plan, files, config.keyspace(), loaderLine());
+                nodes.get().load(plan, files, config.keyspace(), Loader.of(loader, config));
             } else {
                 load(plan, files);
             }
@@ -203,18 +201,15 @@ public final class ClusterRestore {
             throws IOException, InterruptedException {
         progress.step(what);
         var streamed = new StreamedFiles(BackupFiles.link(sstables, place));
-        Shell.run(what, loaderLine() + " " + Shell.quote(place), StreamedFiles.LIST, streamed);
+        Loader call = Loader.of(loader, config);
+        Shell.run(
+                what,
+                call.line() + " " + Shell.quote(place),
+                call.input(),
+                StreamedFiles.LIST,
+                streamed);
         streamed.requireAll(what);
         PrivateFiles.deleteDirectory(place);
-    }
-
-    private String loaderLine() {
-        String hosts =
-                config.contactPoints().stream()
-                        .map(InetSocketAddress::getHostString)
-                        .collect(Collectors.joining(","));
-        return "%s --no-progress --nodes %s --port %s"
-                .formatted(loader, Shell.quote(hosts), config.contactPoints().getFirst().getPort());
     }
 
     private final class Count implements RestoredStore.Listener {

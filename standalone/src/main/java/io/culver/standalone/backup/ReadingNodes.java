@@ -60,6 +60,7 @@ record ReadingNodes(List<Member> nodes, NodeCommands commands, Progress progress
             Shell.runOnNode(
                     what,
                     commands.call(node, "check", copy.directory()),
+                    "",
                     CHECKED,
                     it ->
                             (it.group(2).equals("OK") ? sound : damaged)
@@ -88,8 +89,8 @@ record ReadingNodes(List<Member> nodes, NodeCommands commands, Progress progress
                 commands.atOnce());
     }
 
-    /** Loads all tables. The loader is a line of the shell that lacks only its directory. */
-    void load(Plan plan, BackupFiles files, String keyspace, String loader) throws IOException {
+    /** Loads all tables. */
+    void load(Plan plan, BackupFiles files, String keyspace, Loader loader) throws IOException {
         List<NodeJob> jobs = new ArrayList<>();
         for (String table : plan.loadedTables()) {
             for (NodeCopy copy : files.nodes()) {
@@ -107,9 +108,9 @@ record ReadingNodes(List<Member> nodes, NodeCommands commands, Progress progress
                                         plan.directory(table),
                                         keyspace + "/" + table,
                                         String.join(" ", part.keySet()),
-                                        loader);
+                                        loader.line());
                         var streamed = new StreamedFiles(part);
-                        Shell.runOnNode(what, line, StreamedFiles.LIST, streamed);
+                        Shell.runOnNode(what, line, loader.input(), StreamedFiles.LIST, streamed);
                         streamed.requireAll(what);
                     });
                 }

@@ -106,7 +106,7 @@ final class SharedCopy {
             Member node, List<String> lines, Pattern result, Consumer<MatchResult> results)
             throws IOException, InterruptedException {
         for (String line : lines) {
-            Shell.runOnNode("the copy of node " + node.address(), line, result, results);
+            Shell.runOnNode("the copy of node " + node.address(), line, "", result, results);
         }
     }
 

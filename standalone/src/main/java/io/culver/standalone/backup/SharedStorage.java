@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -81,7 +82,7 @@ public final class SharedStorage {
     }
 
     /** The backups of another keyspace, which may be empty, must not displace the existing ones. */
-    void requireSameKeyspace(Plan plan) throws IOException {
+    void requireSameStore(Plan plan, UUID store) throws IOException {
         List<Path> finished = backups().stream().filter(Manifest::isIn).toList();
         for (Path backup : finished) {
             Plan other;
@@ -93,9 +94,13 @@ public final class SharedStorage {
                 }
                 continue; // an old, damaged backup must not prevent new ones
             }
-            if (!other.isOfSameKeyspace(plan)) {
+            boolean isSame =
+                    StoreIdFile.read(backup)
+                            .map(store::equals)
+                            .orElse(other.isOfSameKeyspace(plan));
+            if (!isSame) {
                 throw new BackupException(
-                        "%s has backups of another cluster or keyspace: give a new directory",
+                        "%s has backups of another cluster or keyspace: give a new directory; if that store was lost, first restore it",
                         directory);
             }
         }
@@ -105,8 +110,11 @@ public final class SharedStorage {
      * Deletes all finished backups but the newest {@code count}, unfinished ones that are of no
      * more use, and then the files that no backup needs. Can be repeated, and can run beside a
      * backup.
+     *
+     * @param deletesLarger whether that includes the last backup with far more mail than those that
+     *     stay
      */
-    public void keep(int count, Instant now) throws IOException {
+    public void keep(int count, boolean deletesLarger, Instant now) throws IOException {
         List<Path> all = backups();
         Path newest =
                 all.stream()
@@ -116,13 +124,23 @@ public final class SharedStorage {
                                 () -> new BackupException("%s has no finished backup", directory));
         var _ = BackupFiles.of(Manifest.of(newest), newest); // or an older one is needed
         Path expired = named(now.minus(NodeCommands.SNAPSHOT_LIFE));
-        int finished = 0;
+        List<Path> finished = all.stream().filter(Manifest::isIn).toList();
+        Set<Path> kept = new HashSet<>(finished.stream().limit(count).toList());
+        if (!deletesLarger) {
+            for (Path larger : farLarger(finished, count)) {
+                kept.add(larger);
+                progress.step(
+                        "kept %s, the last backup with far more mail (%s); --delete-larger deletes it"
+                                .formatted(larger, BackupSize.of(larger).text()));
+            }
+        }
         for (Path backup : all) {
             boolean mayRun = Files.exists(backup.resolve(RUNNING)) && backup.compareTo(expired) > 0;
+            // One that has finished since the list was made is new.
             boolean isKept =
-                    Manifest.isIn(backup)
-                            ? ++finished <= count
-                            : mayRun || backup.equals(all.getFirst());
+                    finished.contains(backup)
+                            ? kept.contains(backup)
+                            : mayRun || Manifest.isIn(backup) || backup.equals(all.getFirst());
             if (!isKept) {
                 Manifest.deleteFrom(backup);
                 PrivateFiles.deleteDirectory(backup);
@@ -130,6 +148,51 @@ public final class SharedStorage {
             }
         }
         deleteUnusedFiles();
+    }
+
+    /**
+     * Of the backups behind the first {@code count}, each that has far more mail than all newer
+     * ones that stay.
+     */
+    private static List<Path> farLarger(List<Path> finished, int count) throws IOException {
+        List<Path> larger = new ArrayList<>();
+        var largest = new BackupSize(0, 0);
+        for (int i = 0; i < finished.size(); i++) {
+            BackupSize size = BackupSize.of(finished.get(i));
+            if (i < count) {
+                largest = largest.max(size);
+            } else if (size.isFarLargerThan(largest)) {
+                larger.add(finished.get(i));
+                largest = largest.max(size);
+            }
+        }
+        return larger;
+    }
+
+    /**
+     * The directory itself, unless it has backups: then the newest finished one. Fails if an older
+     * one has far more mail, as the newest may be of an empty store.
+     */
+    public Path newestOrItself() throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return directory;
+        }
+        List<Path> finished = backups().stream().filter(Manifest::isIn).toList();
+        if (finished.isEmpty()) {
+            return directory;
+        }
+        Path newest = finished.getFirst();
+        List<Path> larger = farLarger(finished, 1);
+        if (!larger.isEmpty()) {
+            throw new BackupException(
+                    "the newest backup, %s, has %s, but %s has %s: name the one that you want",
+                    newest,
+                    BackupSize.of(newest).text(),
+                    larger.getLast(),
+                    BackupSize.of(larger.getLast()).text());
+        }
+        progress.step("the newest backup is " + newest);
+        return newest;
     }
 
     /** Lists the files before the backups, so that it finds the backup that has written a file. */

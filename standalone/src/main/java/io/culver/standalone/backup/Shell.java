@@ -3,6 +3,8 @@ package io.culver.standalone.backup;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -43,34 +45,42 @@ final class Shell {
      */
     @CanIgnoreReturnValue
     static List<String> run(String what, String line) throws IOException, InterruptedException {
-        return run(what, line, NO_LINE, _ -> {});
+        return run(what, line, "", NO_LINE, _ -> {});
     }
 
-    /** The same, but passes on the lines that match a pattern instead of returning them. */
+    /**
+     * The same with a short input. Passes on the lines that match a pattern instead of returning
+     * them.
+     */
     @CanIgnoreReturnValue
-    static List<String> run(String what, String line, Pattern result, Consumer<MatchResult> results)
+    static List<String> run(
+            String what, String line, String input, Pattern result, Consumer<MatchResult> results)
             throws IOException, InterruptedException {
-        return run(what, line, result, results, false);
+        return run(what, line, input, result, results, false);
     }
 
     /** Runs a line of {@link NodeCommands}, and fails unless the node has printed the mark. */
     @CanIgnoreReturnValue
     static List<String> runOnNode(String what, String line)
             throws IOException, InterruptedException {
-        return runOnNode(what, line, NO_LINE, _ -> {});
+        return runOnNode(what, line, "", NO_LINE, _ -> {});
     }
 
-    /** The same, but passes on the lines that match a pattern instead of returning them. */
+    /**
+     * The same with a short input. Passes on the lines that match a pattern instead of returning
+     * them.
+     */
     @CanIgnoreReturnValue
     static List<String> runOnNode(
-            String what, String line, Pattern result, Consumer<MatchResult> results)
+            String what, String line, String input, Pattern result, Consumer<MatchResult> results)
             throws IOException, InterruptedException {
-        return run(what, line, result, results, true);
+        return run(what, line, input, result, results, true);
     }
 
     private static List<String> run(
             String what,
             String line,
+            String input,
             Pattern result,
             Consumer<MatchResult> results,
             boolean needsMark)
@@ -80,7 +90,7 @@ final class Shell {
         shell.environment().put("LC_ALL", "C.UTF-8");
         Process process = shell.start();
         try (BufferedReader output = process.inputReader()) {
-            process.getOutputStream().close();
+            send(input, process);
             Deque<String> last = new ArrayDeque<>();
             output.lines()
                     .filter(it -> !it.isBlank() && !it.startsWith("\t"))
@@ -110,6 +120,14 @@ final class Shell {
             return lines;
         } finally {
             process.destroy();
+        }
+    }
+
+    private static void send(String input, Process process) {
+        try (OutputStream out = process.getOutputStream()) {
+            out.write(input.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException _) {
+            // The line has ended without reading it, and its status says why.
         }
     }
 }

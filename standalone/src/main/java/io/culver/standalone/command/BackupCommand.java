@@ -73,6 +73,12 @@ public final class BackupCommand implements Callable<Integer> {
     private @Nullable Integer kept;
 
     @Option(
+            names = "--delete-larger",
+            description =
+                    "With --keep: also deletes the last backup that has over twice as much mail as those that stay.")
+    private boolean deletesLarger;
+
+    @Option(
             names = "--nodes-at-once",
             paramLabel = "COUNT",
             description =
@@ -104,6 +110,9 @@ public final class BackupCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--keep needs --shared, and at least 1");
         }
+        if (deletesLarger && kept == null) {
+            throw new ParameterException(spec.commandLine(), "--delete-larger needs --keep");
+        }
         if (mode.finishes && remote != null) {
             throw new ParameterException(
                     spec.commandLine(), "--on and --finish are mutually exclusive");
@@ -132,7 +141,7 @@ public final class BackupCommand implements Callable<Integer> {
             out.flush();
         }
         if (kept != null) {
-            storage.keep(kept, Instant.now());
+            storage.keep(kept, deletesLarger, Instant.now());
         }
     }
 

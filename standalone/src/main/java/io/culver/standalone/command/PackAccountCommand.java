@@ -5,6 +5,7 @@ import io.culver.node.feature.transfer.PackAccount;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.backup.AccountFromBackup;
 import io.culver.standalone.backup.CassandraProgram;
+import io.culver.standalone.backup.SharedStorage;
 import io.culver.storage.bucket.Bucket;
 import io.culver.transfer.grpc.AccountMoves;
 import java.io.IOException;
@@ -119,11 +120,12 @@ final class PackAccountCommand implements Callable<Integer> {
 
     private int packFrom(Path directory, Path file, MoveProgress count)
             throws IOException, InterruptedException {
+        var progress = new BackupProgress(spec.commandLine().getErr());
         var source =
                 new AccountFromBackup(
-                        directory,
+                        new SharedStorage(directory, progress).newestOrItself(),
                         new CassandraProgram(cassandra, java),
-                        new BackupProgress(spec.commandLine().getErr()));
+                        progress);
         source.requireCluster(cluster.find(), Optional.ofNullable(origin));
         Optional<ObjectsConfig> objects = cluster.objects();
         Path pack = StandardStreams.isOutput(file) ? StandardStreams.temporary("pack") : file;

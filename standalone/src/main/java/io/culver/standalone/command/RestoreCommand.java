@@ -2,6 +2,7 @@ package io.culver.standalone.command;
 
 import io.culver.standalone.backup.ClusterRestore;
 import io.culver.standalone.backup.NodeCommands;
+import io.culver.standalone.backup.SharedStorage;
 import io.culver.storage.BackupExpiry;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -28,14 +29,17 @@ public final class RestoreCommand implements Callable<Integer> {
     @Mixin private ClusterOption cluster = new ClusterOption();
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "DIR", description = "The directory that 'culver backup' has written.")
+    @Parameters(
+            paramLabel = "DIR",
+            description =
+                    "The directory that 'culver backup' has written. Of shared storage, the newest backup is taken.")
     private Path directory = Path.of("");
 
     @Option(
             names = "--loader",
             paramLabel = "COMMAND",
             description =
-                    "Cassandra's sstableloader, with its options for passwords and TLS (default: ${DEFAULT-VALUE}).")
+                    "Cassandra's sstableloader, with its options for TLS. It gets the configured user and password, unless it has -u (default: ${DEFAULT-VALUE}).")
     private String loader = "sstableloader";
 
     @Option(
@@ -63,8 +67,9 @@ public final class RestoreCommand implements Callable<Integer> {
         var progress = new BackupProgress(spec.commandLine().getErr());
         Optional<NodeCommands> nodes =
                 Optional.ofNullable(remote).map(it -> new NodeCommands(it, "nodetool", "", atOnce));
+        Path backup = new SharedStorage(directory, progress).newestOrItself();
         ClusterRestore.Result result =
-                new ClusterRestore(cluster.require(), directory, loader, progress)
+                new ClusterRestore(cluster.require(), backup, loader, progress)
                         .run(Optional.ofNullable(origin), nodes);
         PrintWriter out = spec.commandLine().getOut();
         out.println(
@@ -85,7 +90,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 "passwords, shares and accounts that were revoked after the backup work again: keep users away until you have revoked them once more");
         out.println(
                 "start a mailbox node, and run 'culver account verify --all --content' and 'culver cluster adopt'");
-        BackupExpiry.read(directory)
+        BackupExpiry.read(backup)
                 .ifPresent(it ->
                         out.println(
                                 "old mail is in the bucket, which %s all of it until %s; if this cluster replaces the other, run 'culver objects adopt'"

@@ -341,7 +341,7 @@ class BackupFilesTest {
         assertRefused("damaged, such as " + file, () -> checkOnNodes(second));
         Files.delete(file);
         assertRefused(DATA, () -> checkOnNodes(first));
-        assertRefused("the backup lacks", () -> storage().keep(1, day(2)));
+        assertRefused("the backup lacks", () -> storage().keep(1, false, day(2)));
         checkOnNodes(share(3));
         Files.writeString(file, "on");
         assertRefused("another size", () -> checkOnNodes(second));
@@ -378,14 +378,14 @@ class BackupFilesTest {
         rewrite("new");
         Path newest = share(3);
         Path beginning = begin(4);
-        storage().keep(1, day(4));
+        storage().keep(1, false, day(4));
         assertFalse(Files.exists(first));
         assertTrue(Files.exists(old));
         copyTo(beginning).copy();
-        storage().keep(1, day(4));
+        storage().keep(1, false, day(4));
         assertFalse(Files.exists(old));
         new BackupFiles(plan, unfinished).checkContents(_ -> {});
-        storage().keep(1, day(10));
+        storage().keep(1, false, day(10));
         assertFalse(Files.exists(unfinished) || Files.exists(wanted));
         checkOnNodes(newest);
     }
@@ -401,7 +401,7 @@ class BackupFilesTest {
             rewrite("x".repeat(2_000_000));
             assertRefused("No space left on device", () -> share(2));
             assertFalse(Manifest.isIn(backup().resolve("2026-12-03T020000Z")));
-            storage().keep(1, day(2));
+            storage().keep(1, false, day(2));
             checkOnNodes(first);
             Shell.run("mount", "mount -o remount,size=4m " + place);
             checkOnNodes(share(3));
@@ -433,7 +433,7 @@ class BackupFilesTest {
     void aCommandCountsOnlyWithItsMark() throws Exception {
         var nodes = new ReadingNodes(plan.nodes(), cut(), SILENT);
         BackupFiles files = copy();
-        String loader = "sh -c 'echo Streaming relevant part of \"$0\"/*-Data.db'";
+        var loader = new Loader("sh -c 'echo Streaming relevant part of \"$0\"/*-Data.db'", "");
         new ReadingNodes(plan.nodes(), commands(), SILENT).load(plan, files, "restored", loader);
 
         String cause = "has not reported its end";
