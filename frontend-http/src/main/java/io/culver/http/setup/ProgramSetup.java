@@ -27,7 +27,8 @@ public record ProgramSetup(Backend backend, Clock clock) {
     public Optional<Response> answer(Request request) {
         String path = request.path().toLowerCase(Locale.ROOT);
         if (path.equals("/mail/config-v1.1.xml")
-                || path.equals("/.well-known/autoconfig/mail/config-v1.1.xml")) {
+                || path.equals("/.well-known/autoconfig/mail/config-v1.1.xml")
+                || path.equals("/.well-known/mail-v1.xml")) {
             return Optional.of(autoconfig(request));
         }
         if (path.startsWith("/autodiscover/autodiscover.json")) {

@@ -3,6 +3,7 @@ package io.culver.standalone.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.StringReader;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -108,5 +109,17 @@ class ProgramSetupTest extends JmapFixture {
                 api.call(root, "domain dns", "domain", "example.org")
                         .ok()
                         .findValuesAsText("value"));
+    }
+
+    @Test
+    void byTheMxRecordNoDomainNeedsACertificate() {
+        JsonNode zone =
+                api.call(root, "domain dns", "domain", "example.org", "mx", "mx1.example.net").ok();
+        assertEquals(List.of("MX", "SRV", "SRV", "SRV"), zone.findValuesAsText("type"));
+        assertEquals(
+                "[\"autoconfig.example.net\",\"mail.example.net\"]",
+                zone.findPath("certificateNames").toString());
+        String query = "?emailaddress=a@example.org";
+        assertEquals(get("/mail/config-v1.1.xml" + query), get("/.well-known/mail-v1.xml" + query));
     }
 }

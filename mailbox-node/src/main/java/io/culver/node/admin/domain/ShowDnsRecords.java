@@ -15,6 +15,8 @@ import io.culver.node.frame.api.Right;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** RFC 6186 §3, RFC 8314 §5.1 */
 @Description(
@@ -25,7 +27,13 @@ import java.util.List;
         text =
                 "Prints the DNS records by which mail programs find the servers of a domain, as lines of a zone file.")
 public record ShowDnsRecords(
-        @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain)
+        @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain,
+        @Argument(
+                        option = "--mx",
+                        label = "HOST",
+                        text =
+                                "Your MTA's name, in a domain of your own. Programs then find the servers by the MX and SRV records, so DOMAIN needs no certificate.")
+                Optional<DomainName> mx)
         implements Operation<DomainTopic, ShowDnsRecords.Zone> {
     private static final int HTTPS = 443;
 
@@ -49,10 +57,16 @@ public record ShowDnsRecords(
         String zone = PublicServer.inDns(domain);
         List<String> names = List.of("autoconfig." + zone, "autodiscover." + zone);
         List<DnsRecord> records = new ArrayList<>();
-        names.stream()
-                .filter(it -> !it.equalsIgnoreCase(console.getHost()))
-                .forEach(it ->
-                        records.add(new DnsRecord(it + ".", "CNAME", console.getHost() + ".")));
+        if (mx.isPresent()) {
+            String host = PublicServer.inDns(mx.get());
+            records.add(new DnsRecord(zone + ".", "MX", "10 " + host + "."));
+            names = Stream.of(autoconfigOf(host), console.getHost()).distinct().toList();
+        } else {
+            names.stream()
+                    .filter(it -> !it.equalsIgnoreCase(console.getHost()))
+                    .forEach(it ->
+                            records.add(new DnsRecord(it + ".", "CNAME", console.getHost() + ".")));
+        }
         records.add(
                 service(
                         "autodiscover",
@@ -66,6 +80,15 @@ public record ShowDnsRecords(
                         servers.submission().startTls() ? "submission" : "submissions",
                         servers.submission()));
         return new Zone(records, names);
+    }
+
+    /**
+     * Programs replace the first label of the MX host, unless only a top-level domain would be
+     * left. draft-ietf-mailmaint-autoconfig
+     */
+    private static String autoconfigOf(String mxHost) {
+        String parent = mxHost.substring(mxHost.indexOf('.') + 1);
+        return "autoconfig." + (parent.contains(".") ? parent : mxHost);
     }
 
     private DnsRecord service(String name, PublicServer server) {
