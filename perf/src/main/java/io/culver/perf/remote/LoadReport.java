@@ -19,11 +19,14 @@ import java.util.TreeMap;
 /** The report of all parts of a run, in Markdown with plots. */
 final class LoadReport {
     private final List<PartResult> parts;
+    private final int limit;
     private final Figures figures;
     private final Deliveries deliveries;
     private final NavigableMap<Long, PartResult.Step> steps = new TreeMap<>();
 
-    LoadReport(List<PartResult> parts) {
+    /** The limit is for the 99th percentile of all planned commands, in milliseconds. */
+    LoadReport(List<PartResult> parts, int limit) {
+        this.limit = limit;
         this.parts = List.copyOf(parts);
         this.figures =
                 parts.stream().map(PartResult::figures).reduce(Figures.NONE, Figures::beside);
@@ -37,7 +40,15 @@ final class LoadReport {
     }
 
     boolean hasPassed() {
-        return figures.failures() == 0 && deliveries.areComplete();
+        return figures.failures() == 0 && deliveries.areComplete() && p99() <= limit;
+    }
+
+    boolean hasLostMail() {
+        return deliveries.missing() > 0;
+    }
+
+    double p99() {
+        return figures.all().percentile(99);
     }
 
     String text() {
@@ -46,6 +57,9 @@ final class LoadReport {
             text.format("- **Load**: %s\n", parts.getFirst().setting());
             text.format("- **Start**: %s\n", Instant.ofEpochSecond(steps.firstKey()));
             text.format("- **Served**: %,.1f commands a second\n", served());
+            text.format(
+                    "- **99th percentile**: %,.1f ms, %s the limit of %,d ms\n",
+                    p99(), p99() <= limit ? "within" : "ABOVE", limit);
             text.format(
                     "- **Deliveries**: %,d acknowledged; %,d missing, %,d never announced to a phone, %,d could not be checked\n",
                     deliveries.acknowledged(),

@@ -37,7 +37,8 @@ final class PartRun {
         this.ticker = ticker;
     }
 
-    PartResult run() throws InterruptedException {
+    /** Returns the people of the filled accounts. */
+    People fill() throws InterruptedException {
         if (part.count() > key.accounts()) {
             throw new CannotRun(
                     key.accounts() + " accounts are too few for " + part.count() + " parts");
@@ -58,25 +59,32 @@ final class PartRun {
         try {
             Runnable onFilled = ticker.count("filling accounts", accounts.size());
             Inboxes.fill(servers, accounts, options.messages, _ -> onFilled.run());
-            return run(people);
+            return people;
         } catch (IllegalStateException e) {
-            throw new CannotRun(
-                    e.getMessage() + "; is this machine in culver.limits.trusted-networks?", e);
+            throw refused(e);
         }
     }
 
-    private PartResult run(People people) throws InterruptedException {
+    private static CannotRun refused(IllegalStateException cause) {
+        return new CannotRun(
+                cause.getMessage() + "; is this machine in culver.limits.trusted-networks?", cause);
+    }
+
+    /** The rate is that of all parts. Can be repeated. */
+    PartResult run(People people, double rate) throws InterruptedException {
         ticker.say("connecting clients: " + people.connections());
         try (Day day = Day.start(servers, people)) {
             day.awaitConnected(CONNECT_TIME);
-            day.pace(Mix.PROVIDER, options.rate(key) * people.accounts().size() / key.accounts());
+            day.pace(Mix.PROVIDER, rate * people.accounts().size() / key.accounts());
             ticker.say("warming up: " + options.warmUp + " s");
             watch(day, options.warmUp, "warm-up");
-            return measure(day);
+            return measure(day, rate);
+        } catch (IllegalStateException e) {
+            throw refused(e);
         }
     }
 
-    private PartResult measure(Day day) throws InterruptedException {
+    private PartResult measure(Day day, double rate) throws InterruptedException {
         ticker.say("measuring: " + options.seconds + " s");
         Figures before = day.figures();
         Duration workBefore = processorTime();
@@ -94,7 +102,7 @@ final class PartRun {
                         Runtime.getRuntime().availableProcessors());
         return new PartResult(
                 part,
-                setting(),
+                setting(rate),
                 machine,
                 new Figures(length, all.since(before).times(), all.incidents()),
                 deliveries,
@@ -138,7 +146,7 @@ final class PartRun {
         return steps;
     }
 
-    private String setting() {
+    private String setting(double rate) {
         return String.format(
                 Locale.ROOT,
                 "%,d accounts in %s, %,d messages each, %d %% connected; %,.1f commands a second for %,d s",
@@ -146,7 +154,7 @@ final class PartRun {
                 key.domain(),
                 options.messages,
                 options.connected,
-                options.rate(key),
+                rate,
                 options.seconds);
     }
 

@@ -77,6 +77,18 @@ final class RemoteOptions {
     @Nullable Double rate;
 
     @Option(
+            names = "--raise",
+            paramLabel = "PERCENT",
+            description = "repeats the test with a rate that is so much higher, until it fails")
+    @Nullable Integer raise;
+
+    @Option(
+            names = "--p99",
+            paramLabel = "MS",
+            description = "the 99th percentile above which the test fails (1000)")
+    int p99 = 1000;
+
+    @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
             description = "load that is not timed (60)")
@@ -166,6 +178,13 @@ final class RemoteOptions {
         within("--accounts", accounts(), 1, 10_000_000);
         within("--messages", messages, 0, 1_000_000);
         within("--connected", connected, 1, 100);
+        within("--p99", p99, 1, 3_600_000);
+        if (raise != null) {
+            within("--raise", raise, 1, 1000);
+            require(
+                    !imap.isEmpty() && part().count() == 1,
+                    "--raise needs --server, and runs in one part");
+        }
         within("--warm-up", warmUp, 0, 86_400);
         within("--seconds", seconds, 1, 7 * 86_400);
         require(

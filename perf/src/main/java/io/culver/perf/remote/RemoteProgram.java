@@ -1,5 +1,6 @@
 package io.culver.perf.remote;
 
+import io.culver.perf.day.People;
 import io.culver.perf.day.Servers;
 import io.culver.perf.day.Setback;
 import java.io.IOException;
@@ -38,8 +39,8 @@ public final class RemoteProgram {
     }
 
     /**
-     * Exits with 1 after refusals or missing mail, and with 2 if the test cannot run. After SIGTERM
-     * or SIGINT, it first removes the accounts that it has made.
+     * Exits with 1 after refusals, slow responses or missing mail, and with 2 if the test cannot
+     * run. After SIGTERM or SIGINT, it first removes the accounts that it has made.
      */
     public static void main(String[] arguments) {
         Locale.setDefault(Locale.ROOT);
@@ -148,17 +149,55 @@ public final class RemoteProgram {
     }
 
     private int drive(Servers servers, RunKey key) throws IOException, InterruptedException {
-        PartResult result = new PartRun(options, servers, key, ticker).run();
+        var run = new PartRun(options, servers, key, ticker);
+        People people = run.fill();
+        if (options.raise != null) {
+            return raise(run, people, options.rate(key), 1 + options.raise / 100.0);
+        }
+        PartResult result = run.run(people, options.rate(key));
         if (options.part == null) {
             return report(List.of(result));
         }
-        var report = new LoadReport(List.of(result));
+        var report = new LoadReport(List.of(result), options.p99);
         out.print(report.text() + "\n" + ResultLines.write(result));
         return report.hasPassed() ? 0 : FAILED;
     }
 
+    /**
+     * Each rate is a whole test, so that no backlog of one counts for the next. Passes if the first
+     * rate holds.
+     */
+    private int raise(PartRun run, People people, double first, double factor)
+            throws IOException, InterruptedException {
+        double held = 0;
+        for (double rate = first; ; rate *= factor) {
+            var report = new LoadReport(List.of(run.run(people, rate)), options.p99);
+            out.printf(
+                    Locale.ROOT,
+                    "%,.1f commands a second: %s, 99th percentile %,.1f ms%n",
+                    rate,
+                    report.hasPassed() ? "held" : "FAILED",
+                    report.p99());
+            if (!report.hasPassed()) {
+                out.print("\n" + report.text() + "\n");
+                if (options.part == null) {
+                    ticker.say("the report of the last rate is " + report.write(options.out));
+                }
+                out.println(
+                        held == 0
+                                ? "No rate held: begin with a lower --rate."
+                                : String.format(
+                                        Locale.ROOT,
+                                        "The highest rate that held: %,.1f commands a second",
+                                        held));
+                return held == 0 || report.hasLostMail() ? FAILED : 0;
+            }
+            held = rate;
+        }
+    }
+
     private int report(List<PartResult> parts) throws IOException {
-        var report = new LoadReport(parts);
+        var report = new LoadReport(parts, options.p99);
         out.print(report.text());
         Path file = report.write(options.out);
         ticker.say("the report with plots is " + file);

@@ -23,9 +23,22 @@ class LoadReportTest {
         var step = new PartResult.Step(0, 2, times(100), Times.NONE, 0);
         var part = new PartResult(Part.WHOLE, "", "", all, Deliveries.NONE, List.of(step));
 
-        String text = new LoadReport(List.of(part)).text();
+        String text = new LoadReport(List.of(part), 1000).text();
 
         assertTrue(text.contains("**Served**: 50.0 commands"), text);
+    }
+
+    @Test
+    void failsForSlowResponsesAlone() {
+        var all = new Figures(Duration.ofSeconds(2), Map.of(Command.NOOP, times(600)), Map.of());
+        var step = new PartResult.Step(0, 2, times(600), Times.NONE, 0);
+        var parts =
+                List.of(new PartResult(Part.WHOLE, "", "", all, Deliveries.NONE, List.of(step)));
+        int p99 = (int) Math.ceil(all.all().percentile(99));
+
+        assertTrue(new LoadReport(parts, p99).hasPassed());
+        assertTrue(
+                new LoadReport(parts, p99 - 1).text().matches("(?s).*FAILED.*ABOVE the limit.*"));
     }
 
     private static Times times(int count) {

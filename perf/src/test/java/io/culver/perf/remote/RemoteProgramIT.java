@@ -34,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Proof
 class RemoteProgramIT {
     private static final String REAL_USER = "load0@example.org";
-    private static final String SHORT_DAY = " --messages 25 --warm-up 0 --rate 300 --seconds ";
+    private static final String SHORT_DAY =
+            " --p99 60000 --messages 25 --warm-up 0 --rate 300 --seconds ";
 
     @TempDir static Path home;
     private static CulverServer server;
@@ -117,6 +118,19 @@ class RemoteProgramIT {
     }
 
     @Test
+    void raisesTheRateUntilItFails() throws Exception {
+        run(trusted
+                        + data
+                        + " --accounts 3 --messages 25 --warm-up 0 --seconds 1 --rate 10 --raise 1000 --p99 5000")
+                .expect(
+                        0,
+                        "10.0 commands a second: held",
+                        "110.0 commands a second: ",
+                        "FAILED",
+                        "The highest rate that held: ");
+    }
+
+    @Test
     void mergesPartsAndFailsIfOneMetRefusals() throws Exception {
         String key = " --key " + out.resolve("key");
         run("--prepare --accounts 2" + data + key).expect(0);
@@ -127,7 +141,8 @@ class RemoteProgramIT {
         Path one = Files.writeString(out.resolve("0.log"), passed.text());
         Path two = Files.writeString(out.resolve("1.log"), other.text());
 
-        Run merged = run("--merge " + one + " " + two).expect(0, "part 0/2", "part 1/2");
+        Run merged =
+                run("--p99 60000 --merge " + one + " " + two).expect(0, "part 0/2", "part 1/2");
         assertEquals(commands(passed) + commands(other), commands(merged));
         run("--merge " + one).expect(2, "results are missing");
         run("--merge " + one + " " + one + " " + two).expect(2, "given twice");
