@@ -74,6 +74,14 @@ memory_options() {
     esac
 }
 
+# node_collector: with one core or little memory, Java would choose a collector that stops a node for so long that its callers drop it.
+node_collector() {
+    case "${CULVER_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
+        *+UseSerialGC* | *+UseParallelGC* | *+UseZGC* | *+UseShenandoahGC* | *+UseEpsilonGC* | *@* | *OptionsFile*) ;;
+        *) echo -XX:+UseG1GC ;;
+    esac
+}
+
 # is_node ARGUMENTS: whether an option, the environment or the configuration file gives the server a single role or Cassandra.
 is_node() {
     [ "${CULVER_STORE:-}" != cassandra ] || return 0
@@ -199,7 +207,9 @@ launch() {
             remove_other_records
             (train_later 60) # in a subshell, so that the server has no child to wait for
             kind=-XX:+ExitOnOutOfMemoryError
-            if ! is_node "$@"; then
+            if is_node "$@"; then
+                kind="$kind $(node_collector)"
+            else
                 kind="$kind $thrifty $(memory_options)"
                 ! is_small || cache=
                 export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}" # each arena of the C library keeps some memory

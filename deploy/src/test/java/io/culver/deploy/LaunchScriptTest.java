@@ -122,6 +122,24 @@ class LaunchScriptTest {
         assertFalse(run(SOURCED + "launch serve").contains("-XX:TieredStopAtLevel=1"));
     }
 
+    /** With the real Java, which refuses to start with two collectors. */
+    @ParameterizedTest
+    @CsvSource({"'', G1", "-XX:+UseParallelGC, Parallel"})
+    void aLimitOfOneCoreKeepsTheCollectorOfANode(String own, String collector)
+            throws IOException, InterruptedException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String options =
+                "CULVER_JAVA_OPTS='-XX:ActiveProcessorCount=1 -Xlog:gc " + own + " --version'; ";
+        String log =
+                run(
+                        SOURCED
+                                + options
+                                + "train_later() { :; }; java="
+                                + java
+                                + "; launch serve --role=mailbox");
+        assertTrue(log.contains("Using " + collector), log);
+    }
+
     private void limit(String group, String file, String limit) throws IOException {
         write("proc/meminfo", "MemTotal:        4194304 kB\n");
         write("proc/self/cgroup", "1:cpu:/\n" + group + "\n");
