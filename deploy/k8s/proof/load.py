@@ -1,12 +1,10 @@
 """Users who get, store and search mail, and know what must be found."""
 
-import base64
 import collections
 import imaplib
 import re
 import secrets
 import smtplib
-import ssl
 import threading
 import time
 
@@ -82,9 +80,7 @@ class Load:
         self.ended: list[str] = []
         self.refused: list[str] = []
         self.wrong: list[str] = []
-        certificate = base64.b64decode(release.get("secret/culver-trial")["data"]["imap.crt"])
-        self.tls = ssl.create_default_context(cadata=certificate.decode())
-        self.tls.check_hostname = False
+        self.tls = release.tls()
         self.find_services()
         self.users = [User(self) for _ in range(users)]
         for user in self.users:

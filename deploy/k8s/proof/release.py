@@ -1,6 +1,8 @@
 """A release of the chart, in the cluster of kubectl."""
 
+import base64
 import json
+import ssl
 import subprocess
 import sys
 import time
@@ -39,7 +41,7 @@ def wait_for(what: str, condition: Callable[[], object], seconds: int = 600) -> 
 class Release:
     def __init__(self, namespace: str, options: list[str]) -> None:
         self.namespace = namespace
-        self.options = ["--set", "trial=true", *options]
+        self.options = options
 
     def kubectl(self, *arguments: str, text: str = "") -> str:
         return run("kubectl", "-n", self.namespace, *arguments, text=text)
@@ -79,6 +81,13 @@ class Release:
 
     def address(self, service: str) -> str:
         return str(self.get("service", service)["spec"]["clusterIP"])
+
+    def tls(self) -> ssl.SSLContext:
+        """Trusts the certificate for mail programs."""
+        secret, key = ("culver-trial", "imap.crt") if "trial=true" in self.options else ("imap-certificate", "tls.crt")
+        context = ssl.create_default_context(cadata=base64.b64decode(self.get("secret", secret)["data"][key]).decode())
+        context.check_hostname = False
+        return context
 
     def verdict(self) -> str:
         command = ["kubectl", "-n", self.namespace, "exec", "deployment/mailbox", "--", "culver", "cluster", "check"]
