@@ -21,9 +21,10 @@ cassandra:
   # Where Cassandra runs: its namespace, or its networks. Mailbox pods may reach only these.
   namespace: ""
   networks: []
+  # Of its pods. The network policy also opens the ports in config.cassandra.contact-points.
   port: 9042
   tls: true
-  # For the trial.
+  # For the trial, and for restoreAccount.
   image: cassandra:5.0
   storage: 5Gi
 
@@ -53,7 +54,7 @@ prometheus:
 # Publishes the console and the HTTP API, by a Gateway or else by an Ingress.
 console:
   host: ""
-  # Further names, such as autoconfig.example.org.
+  # Further names, such as autoconfig.example.net. A Gateway takes 15.
   otherHosts: []
   # The namespace of the proxy's pods, and their addresses.
   namespace: ""
@@ -72,10 +73,11 @@ bucket:
   name: ""
   endpoint: ""
   region: us-east-1
-  # Those of the S3 server, as a network policy cannot name a host.
+  # Those of the S3 server and of its token service, as a network policy cannot name a host.
   networks: []
+  # The network policy opens the ports of the endpoints, and this one. Set it if a service forwards to another port.
   port: 443
-  # With the keys access-key and secret-key. Empty for the secret above.
+  # With the keys access-key and secret-key. Empty for the secret above. Not used with config.objects.role.
   secret: ""
 
 # A backup each night, of a Cassandra in cassandra.namespace.
@@ -93,6 +95,24 @@ backup:
   # The name and the user of Cassandra's containers.
   container: cassandra
   user: 999
+  # Further options of "culver backup", such as --nodetool=… or --delete-larger.
+  args: []
+  # How a restore calls sstableloader in Cassandra's containers. Culver adds its user and password.
+  loader: >-
+    sstableloader -f /etc/cassandra/cassandra.yaml --throttle-mib 0 --inter-dc-throttle-mib 0
+    --entire-sstable-throttle-mib 0 --entire-sstable-inter-dc-throttle-mib 0
+  # For a restore: the cluster_name of the Cassandra that was backed up, if the present one has another.
+  cluster: ""
+
+# Installs for a restore of this backup, such as /backup/culver/2026-12-28T020004Z, or /backup/culver for the newest.
+# While it is set, no front end runs, and no backup.
+restore: ""
+
+# Brings one account back from a backup, while the cluster serves.
+restoreAccount:
+  name: ""
+  # Empty for the newest one in backup.directory.
+  backup: ""
 
 # Makes this installation one of two sites. Give both the networks of the other one.
 standby:

@@ -14,6 +14,8 @@ backup:
   claim: backup
   kubectlImage: registry.example.org/kubectl:1.30
   apiNetworks: [10.0.255.0/28]
+  # If nodetool needs a login, as with K8ssandra, mount a file with its password into Cassandra's pods:
+  # args: [--nodetool=nodetool --ssl -u mail-superuser -pwf /etc/nodetool/password]
 standby:
   networks: [192.0.2.0/24]
 rspamd:

@@ -60,5 +60,5 @@ spec:
     - from:
         - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: culver}}
           podSelector:
-            matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [mailbox, backup]}]
+            matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [mailbox, backup, check]}]
       ports: [{port: 9042}]

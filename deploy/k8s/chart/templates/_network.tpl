@@ -10,7 +10,32 @@
 {{- toYaml $peers -}}
 {{- end }}
 
-{{/* The policy .name, by which mailbox pods reach .to at its port. */}}
+{{/* A rule for egress to .to: at its port, and at those that the URLs or contact points in .addresses name. */}}
+{{- define "culver.rule" -}}
+{{- $ports := list (int .to.port) -}}
+{{- range splitList "," (default "" .addresses) -}}
+  {{- $host := regexReplaceAll "^\\w+://|/.*" (trim .) "" -}}
+  {{- $port := regexFind ":[0-9]+$" $host | trimPrefix ":" | default (hasPrefix "http://" . | ternary "80" "") -}}
+  {{- $port = $port | default (hasPrefix "https://" . | ternary "443" "") -}}
+  {{- with $port }}{{ $ports = append $ports (int .) }}{{ end -}}
+{{- end -}}
+- to:
+    {{- include "culver.peers" .to | nindent 4 }}
+  ports: [{port: {{ uniq $ports | join "}, {port: " }}}]
+{{- end }}
+
+{{- define "culver.toCassandra" -}}
+{{- $points := get (include "culver.keys" .Values.config | fromYaml) "cassandra.contact-points" -}}
+{{- $to := .Values.trial | ternary (dict "namespace" .Release.Namespace "port" 9042) .Values.cassandra -}}
+{{ include "culver.rule" (dict "to" $to "addresses" $points) }}
+{{- end }}
+
+{{- define "culver.toBucket" -}}
+{{- $tokens := get (include "culver.keys" .Values.config | fromYaml) "objects.sts-endpoint" -}}
+{{ include "culver.rule" (dict "to" .Values.bucket "addresses" (print .Values.bucket.endpoint "," $tokens)) }}
+{{- end }}
+
+{{/* The policy .name, which gives mailbox pods the .rule for egress. */}}
 {{- define "culver.egress" -}}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -20,9 +45,7 @@ spec:
   podSelector: {matchLabels: {app.kubernetes.io/component: mailbox}}
   policyTypes: [Egress]
   egress:
-    - to:
-        {{- include "culver.peers" .to | nindent 8 }}
-      ports: [{port: {{ .to.port }}}]
+    {{- .rule | nindent 4 }}
 {{- end }}
 
 {{/* DNS may be pods, a process of the node, or outside the cluster. OpenShift's pods listen on 5353. */}}

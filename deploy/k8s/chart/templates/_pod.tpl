@@ -61,7 +61,9 @@ securityContext:
   {{- else }}
   secret: {secretName: {{ $v.secret }}}
   {{- end }}
-{{- if $v.bucket.name }}
+{{- if and $v.bucket.name (include "culver.bucketRole" .root) }}
+- {name: bucket, mountPath: /etc/culver/bucket, projected: {sources: [{serviceAccountToken: {path: token, audience: sts.amazonaws.com}}]}}
+{{- else if $v.bucket.name }}
 - {name: bucket, mountPath: /etc/culver/bucket, secret: {secretName: {{ $v.bucket.secret | default $v.secret }}}}
 {{- end }}
 {{- if $v.rspamd.url }}

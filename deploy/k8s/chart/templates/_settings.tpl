@@ -13,6 +13,10 @@ cassandra.authority: /etc/culver/secrets/cassandra-authority.pem
 {{- end }}
 {{- end }}
 
+{{- define "culver.bucketRole" -}}
+{{ get (include "culver.keys" .Values.config | fromYaml) "objects.role" }}
+{{- end }}
+
 {{/* What .role gets beside the keys of files/roles.yaml. */}}
 {{- define "culver.settings" }}
 {{- $v := .root.Values }}
@@ -44,8 +48,12 @@ prefers:
   console.address: https://{{ $v.console.host }}
   {{- end }}
   {{- if $v.bucket.name }}
+  {{- if include "culver.bucketRole" .root }}
+  objects.identity-token-file: /etc/culver/bucket/token
+  {{- else }}
   objects.access-key-file: /etc/culver/bucket/access-key
   objects.secret-key-file: /etc/culver/bucket/secret-key
+  {{- end }}
   objects.early-kibibytes: "128"
   {{- end }}
 {{- else }}

@@ -14,6 +14,8 @@
   {{- if and $role.maxReplicas (lt (int $role.maxReplicas) (int $role.replicas)) -}}
     {{- fail (printf "%s.maxReplicas is %v, which is less than its %v replicas" $name $role.maxReplicas $role.replicas) -}}
   {{- end -}}
+  {{- /* Users and MTAs reach the store only through the roles that no other pod calls. */ -}}
+  {{- if and $.Values.restore (not $role.callers) }}{{ $_ = set $role "replicas" 0 }}{{ end -}}
   {{- $_ = set $role "isScaled" (and (gt (int $role.replicas) 0) (gt (int $role.maxReplicas) (int $role.replicas))) -}}
 {{- end -}}
 {{- toYaml $roles -}}
@@ -36,6 +38,8 @@
 
 {{- define "culver.yml" -}}
 {{- $keys := include "culver.keys" .Values.config | fromYaml -}}
+{{- /* It is in no checksum, so opening the store restarts no pod. */ -}}
+{{- if .Values.restore }}{{ $_ := set $keys "cassandra.await-restore" true }}{{ end -}}
 {{- dict "culver" (merge $keys (dict "cassandra.replication-factor" (.Values.trial | ternary 1 3))) | toYaml -}}
 {{- end -}}
 
@@ -60,9 +64,9 @@
 {{ .Values.image.repository }}{{ if not .Values.kustomize }}:{{ include "culver.tag" . }}{{ end }}
 {{- end -}}
 
-{{/* The image of 0.5 lacks the programs of hooks. */}}
+{{/* Earlier images lack programs of hooks. */}}
 {{- define "culver.hookImage" -}}
-{{ .Values.image.repository }}:{{ hasPrefix "0.5." .Values.image.tag | ternary .Chart.AppVersion (include "culver.tag" .) }}
+{{ .Values.image.repository }}:{{ regexMatch "^0[.][56][.]" .Values.image.tag | ternary .Chart.AppVersion (include "culver.tag" .) }}
 {{- end -}}
 
 {{- define "culver.isOpenShift" -}}

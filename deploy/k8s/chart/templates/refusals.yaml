@@ -25,8 +25,10 @@
   {{- end }}
 {{- end }}
 {{- $needs := dict "issuer" "host" "bucket.name" "bucket.endpoint bucket.networks" "console.host" "console.namespace console.proxies"
-    "backup.claim" "backup.kubectlImage backup.apiNetworks cassandra.namespace" }}
-{{- $flat := include "culver.keys" (pick $v "issuer" "host" "bucket" "console" "backup" "cassandra") | fromYaml }}
+    "backup.claim" "backup.kubectlImage backup.apiNetworks cassandra.namespace"
+    "restore" "backup.claim" "restoreAccount.name" "backup.claim" "config.objects.role" "config.objects.sts-endpoint" }}
+{{- $features := pick $v "issuer" "host" "bucket" "console" "backup" "cassandra" "restore" "restoreAccount" "config" }}
+{{- $flat := include "culver.keys" $features | fromYaml }}
 {{- range $feature, $others := $needs }}
   {{- range splitList " " $others }}
     {{- if and (get $flat $feature) (not (get $flat .)) }}{{ fail (printf "%s is missing: %s needs it" . $feature) }}{{ end }}
@@ -34,4 +36,12 @@
 {{- end }}
 {{- if and $v.console.host (eq (empty $v.console.gateway) (empty $v.console.ingressClass)) }}
   {{- fail "console.host needs either console.gateway or console.ingressClass" }}
+{{- end }}
+{{- if and $v.console.host (gt (len $v.console.otherHosts) (empty $v.console.gateway | ternary 99 15)) }}
+  {{- if or $v.console.gateway $v.issuer }}
+    {{- fail "console.otherHosts: a route takes 16 names, and a certificate 100; one is enough for all domains, see autoconfig.md" }}
+  {{- end }}
+{{- end }}
+{{- if and $v.restore (or $v.restoreAccount.name $v.load.parts) }}
+  {{- fail "restore excludes restoreAccount and load: open the store first" }}
 {{- end }}

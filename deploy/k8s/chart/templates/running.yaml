@@ -24,3 +24,16 @@
     {{- fail (printf "config.cassandra.keyspace: the mail is in %s; to change that, first stop all mailbox pods" $keyspace) }}
   {{- end }}
 {{- end }}
+{{- /* When Helm applies on the client's side, it deletes "replicas" whoever owns the field, so hooks/replicas.yaml cannot help. */}}
+{{- range $name, $role := include "culver.roles" . | fromYaml }}
+  {{- if and $role.isScaled (not (lookup "autoscaling/v2" "HorizontalPodAutoscaler" $namespace $name)) }}
+    {{- $workload := lookup "apps/v1" (eq $name "search" | ternary "StatefulSet" "Deployment") $namespace $name }}
+    {{- $operations := list }}
+    {{- range dig "metadata" "managedFields" list $workload }}
+      {{- if eq .manager "helm" }}{{ $operations = append $operations .operation }}{{ end }}
+    {{- end }}
+    {{- if and $operations (not (has "Apply" $operations)) (gt (int $workload.spec.replicas) 1) }}
+      {{- fail (printf "%s.maxReplicas would leave one pod: first upgrade without it, by Helm 4 with --server-side=true" $name) }}
+    {{- end }}
+  {{- end }}
+{{- end }}

@@ -59,7 +59,7 @@ spec:
   selector: {{ $labels }}
   ports: [{name: cql, port: 9042}]
 ---
-# It has no password, so only mailbox pods may reach it.
+# It has no password, so only mailbox pods and the check may reach it.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -70,6 +70,6 @@ spec:
   podSelector: {matchLabels: {{ $labels }}}
   policyTypes: [Ingress]
   ingress:
-    - from: [{podSelector: {matchLabels: {app.kubernetes.io/component: mailbox}}}]
+    - from: [{podSelector: {matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [mailbox, check]}]}}]
       ports: [{port: 9042}]
 {{- end }}

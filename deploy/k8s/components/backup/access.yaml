@@ -16,8 +16,7 @@ spec:
         - namespaceSelector:
             matchLabels:
               kubernetes.io/metadata.name: cassandra
-      ports:
-        - port: 9042
+      ports: [{port: 9042}]
     # The API server, as "kubectl -n default get endpointslice kubernetes" shows it.
     - to:
         - ipBlock:

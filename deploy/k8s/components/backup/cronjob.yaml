@@ -3,7 +3,7 @@ apiVersion: batch/v1
 kind: CronJob
 metadata:
   name: backup
-  labels: &labels
+  labels:
     # Not "culver": mailbox pods accept calls from pods of that name.
     app.kubernetes.io/name: culver-backup
     app.kubernetes.io/component: backup
@@ -18,7 +18,10 @@ spec:
       activeDeadlineSeconds: 604800
       template:
         metadata:
-          labels: *labels
+          labels:
+            # Not "culver": mailbox pods accept calls from pods of that name.
+            app.kubernetes.io/name: culver-backup
+            app.kubernetes.io/component: backup
         spec:
           restartPolicy: Never
           serviceAccountName: backup
@@ -28,21 +31,14 @@ spec:
             # The user of Cassandra's containers: only their owner can read the files of a backup.
             runAsUser: 999
             runAsGroup: 999
-            seccompProfile:
-              type: RuntimeDefault
+            seccompProfile: {type: RuntimeDefault}
           initContainers:
             # Culver's image has a shell, but no kubectl.
             - name: kubectl
               image: registry.example.org/kubectl:1.30
               command: [sh, -c, 'cp "$(command -v kubectl)" /tools/kubectl']
-              securityContext: &restricted
-                allowPrivilegeEscalation: false
-                readOnlyRootFilesystem: true
-                capabilities:
-                  drop: [ALL]
-              volumeMounts:
-                - name: tools
-                  mountPath: /tools
+              securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+              volumeMounts: [{name: tools, mountPath: /tools}]
           containers:
             - name: culver
               image: culver
@@ -54,7 +50,7 @@ spec:
                 - --keep=7
                 - /backup/culver
               terminationMessagePolicy: FallbackToLogsOnError
-              securityContext: *restricted
+              securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
               env:
                 - name: CASSANDRA_NAMESPACE
                   value: cassandra
@@ -66,41 +62,22 @@ spec:
                   value: "/etc/culver/secrets/cassandra-password"
                 - name: CULVER_STORE
                   value: "cassandra"
-              resources:
-                requests:
-                  cpu: 200m
-                  memory: 512Mi
-                # A quarter is heap. The rest is for up to 64 processes of kubectl.
-                limits:
-                  memory: 4Gi
+              # A quarter of the limit is heap. The rest is for up to 64 processes of kubectl.
+              resources: {requests: {cpu: 200m, memory: 512Mi}, limits: {memory: 4Gi}}
               volumeMounts:
-                - name: storage
-                  mountPath: /backup
-                - name: tools
-                  mountPath: /tools
-                - name: script
-                  mountPath: /etc/culver/backup
-                - name: config
-                  mountPath: /etc/culver/config
-                - name: secrets
-                  mountPath: /etc/culver/secrets
-                - name: data
-                  mountPath: /var/lib/culver
-                - name: tmp
-                  mountPath: /tmp
+                - {name: storage, mountPath: /backup}
+                - {name: tools, mountPath: /tools}
+                - {name: script, mountPath: /etc/culver/backup}
+                - {name: config, mountPath: /etc/culver/config}
+                - {name: secrets, mountPath: /etc/culver/secrets}
+                - {name: data, mountPath: /var/lib/culver}
+                - {name: tmp, mountPath: /tmp}
           volumes:
             # The same storage that Cassandra's pods have at /backup.
-            - name: storage
-              persistentVolumeClaim:
-                claimName: backup
-            - name: tools
-              emptyDir: {}
-            - name: script
-              configMap:
-                name: backup
-            - name: config
-              configMap:
-                name: culver
+            - {name: storage, persistentVolumeClaim: {claimName: backup}}
+            - {name: tools, emptyDir: {}}
+            - {name: script, configMap: {name: backup}}
+            - {name: config, configMap: {name: culver}}
             # Without the keys of credentials, which must stay apart from backups.
             - name: secrets
               secret:
@@ -109,7 +86,5 @@ spec:
                 items:
                   - {key: cassandra-password, path: cassandra-password}
                   - {key: cassandra-authority.pem, path: cassandra-authority.pem}
-            - name: data
-              emptyDir: {}
-            - name: tmp
-              emptyDir: {}
+            - {name: data, emptyDir: {}}
+            - {name: tmp, emptyDir: {}}

@@ -48,12 +48,7 @@ spec:
   policyTypes: [Egress]
   egress:
     {{- include "culver.dns" . | nindent 4 }}
-    - to:
-        - namespaceSelector:
-            matchLabels:
-              kubernetes.io/metadata.name: {{ .Values.cassandra.namespace }}
-      ports:
-        - port: {{ .Values.cassandra.port }}
+    {{- include "culver.toCassandra" . | nindent 4 }}
     # The API server, as "kubectl -n default get endpointslice kubernetes" shows it.
     - to:
         {{- include "culver.peers" (dict "networks" .Values.backup.apiNetworks) | nindent 8 }}

@@ -1,3 +1,3 @@
 {{- if .Values.bucket.name }}
-{{ include "culver.egress" (dict "name" "bucket" "to" .Values.bucket) }}
+{{ include "culver.egress" (dict "name" "bucket" "rule" (include "culver.toBucket" .)) }}
 {{- end }}

@@ -1,3 +1,4 @@
 {{- if .Values.rspamd.url }}
-{{ include "culver.egress" (dict "name" "rspamd" "to" .Values.rspamd) }}
+{{- $rule := include "culver.rule" (dict "to" .Values.rspamd "addresses" .Values.rspamd.url) }}
+{{ include "culver.egress" (dict "name" "rspamd" "rule" $rule) }}
 {{- end }}

@@ -11,7 +11,7 @@ metadata:
     {{- end }}
 {{- end }}
 
-{{/* A Job that runs the class .main of the image, with the rights .rules for as long as it runs. */}}
+{{/* A Job that runs the class .main of the image with .args, and has the rights .rules for as long as it runs. */}}
 {{- define "culver.hookJob" -}}
 apiVersion: v1
 kind: ServiceAccount
@@ -39,7 +39,7 @@ spec:
 ---
 apiVersion: batch/v1
 kind: Job
-{{ include "culver.hook" (merge (dict "weight" 1) (pick . "name" "at")) }}
+{{ include "culver.hook" (merge (dict "weight" (.jobWeight | default 1)) (pick . "name" "at")) }}
 spec:
   backoffLimit: 0
   ttlSecondsAfterFinished: 3600
@@ -53,7 +53,7 @@ spec:
         - name: hook
           image: {{ include "culver.hookImage" .root }}
           command: [/opt/culver/runtime/bin/java, "-XX:TieredStopAtLevel=1", -cp, /opt/culver/app/culver-standalone.jar]
-          args: [io.culver.standalone.kubernetes.{{ .main }}, /etc/culver/files/tls.crt]
+          args: {{ prepend (default list .args) (print "io.culver.standalone.kubernetes." .main) | toJson }}
           terminationMessagePolicy: FallbackToLogsOnError
           securityContext: {{ include "culver.restricted" . }}
           resources: {requests: {cpu: 10m, memory: 128Mi}, limits: {memory: 512Mi}}

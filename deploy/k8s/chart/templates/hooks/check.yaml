@@ -10,12 +10,12 @@ spec:
   ttlSecondsAfterFinished: 3600
   template:
     metadata:
-      labels: {app.kubernetes.io/name: culver-check}
+      labels: {app.kubernetes.io/name: culver-check, app.kubernetes.io/component: check}
     spec:
       {{- include "culver.otherPod" (dict "root" . "own" (set $placement "restartPolicy" "Never")) | nindent 6 }}
       containers:
         {{- range $name, $role := $roles }}
-        {{- if or $role.replicas (eq $name "mailbox") }}
+        {{- if or $role.replicas $.Values.restore (eq $name "mailbox") }}
         {{- $pod := include "culver.pod" (dict "root" $ "role" $role) | fromYaml }}
         {{- $server := first $pod.containers }}
         {{- $sources := dict }}
@@ -68,3 +68,4 @@ spec:
   policyTypes: [Ingress, Egress]
   egress:
     {{- include "culver.dns" . | nindent 4 }}
+    {{- include "culver.toCassandra" . | nindent 4 }}

@@ -5,7 +5,7 @@
 {{- $certificate := printf "secret: {secretName: %s, items: [{key: %s.crt, path: tls.crt}]}"
     (.Values.trial | ternary "culver-trial" "imap-certificate") (.Values.trial | ternary "imap" "tls") }}
 {{ include "culver.hookJob" (dict "root" . "name" "culver-test" "at" "test" "main" "FirstMail" "files" $certificate
-    "rules" (include "culver.testRules" . | fromYamlArray)) }}
+    "args" (list "/etc/culver/files/tls.crt") "rules" (include "culver.testRules" . | fromYamlArray)) }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

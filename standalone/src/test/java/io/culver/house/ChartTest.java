@@ -50,7 +50,7 @@ class ChartTest {
 
     @TempDir private Path folder;
 
-    private static String run(int exit, String line) throws IOException, InterruptedException {
+    static String run(int exit, String line) throws IOException, InterruptedException {
         Process shell =
                 new ProcessBuilder("sh", "-c", line)
                         .directory(MANIFESTS.toFile())
@@ -78,12 +78,11 @@ class ChartTest {
         return all;
     }
 
-    private static Map<String, JsonNode> chart(String options)
-            throws IOException, InterruptedException {
+    static Map<String, JsonNode> chart(String options) throws IOException, InterruptedException {
         return objects("helm template chart " + options);
     }
 
-    private static JsonNode at(Map<String, JsonNode> objects, String name, String field) {
+    static JsonNode at(Map<String, JsonNode> objects, String name, String field) {
         return Objects.requireNonNull(objects.get(name), name).at(field);
     }
 
@@ -94,7 +93,14 @@ class ChartTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {TRIAL, PRODUCTION, FEATURES + " --set load.parts=2,all.maxReplicas=9"})
+    @ValueSource(
+            strings = {
+                TRIAL,
+                PRODUCTION,
+                FEATURES + " --set load.parts=2,all.maxReplicas=9",
+                FEATURES + " --set restore=/backup/culver",
+                FEATURES + " -f examples/bucket-role.yaml --set restoreAccount.name=ada"
+            })
     void rendersTheSameKnownFieldsEachTimeAndOwnsNoKey(String options)
             throws IOException, InterruptedException {
         run(0, "helm lint --strict chart " + options);
@@ -135,6 +141,9 @@ class ChartTest {
                     config.store=memory                   | config.store
                     config.imap.port=143                  | config.imap.port
                     bucket.name=mail                      | bucket.endpoint is missing
+                    restore=/backup/culver                | backup.claim is missing
+                    restoreAccount.name=ada               | backup.claim is missing
+                    config.objects.role=arn               | sts-endpoint is missing
                     """)
     void refusesByName(String value, String name) throws IOException, InterruptedException {
         String refusal = run(1, "helm template chart " + PRODUCTION + " --set " + value);
@@ -166,6 +175,55 @@ class ChartTest {
                                         .equals(at(after, it, "/spec/template")))
                         .map(it -> it.split(" ", -1)[1])
                         .collect(Collectors.joining(" ")));
+    }
+
+    @Test
+    void aRestoreKeepsEverybodyOutAndItsEndRestartsNoPod()
+            throws IOException, InterruptedException {
+        Map<String, JsonNode> open = chart(FEATURES + " --set all.maxReplicas=9");
+        Map<String, JsonNode> closed =
+                chart(FEATURES + " --set all.maxReplicas=9,restore=/backup/culver");
+
+        for (String role : List.of("frontend-http", "frontend-imap", "lmtp")) {
+            assertEquals("0", at(closed, "Deployment " + role, "/spec/replicas").toString());
+            assertFalse(closed.containsKey("HorizontalPodAutoscaler " + role));
+        }
+        assertTrue(at(closed, "CronJob backup", "/spec/suspend").asBoolean());
+        assertTrue(
+                at(closed, "ConfigMap culver", "/data").toString().contains("await-restore: true"));
+        WORKLOADS.forEach(it ->
+                assertEquals(at(open, it, "/spec/template"), at(closed, it, "/spec/template")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    bucket.endpoint=http://s3:8333             | bucket    | 443 8333
+                    bucket.endpoint=http://[::1]/              | bucket    | 443 80
+                    rspamd.url=https://rspamd:8443/learn       | rspamd    | 11334 8443
+                    config.cassandra.contact-points=node:19042 | cassandra | 9042 19042
+                    """)
+    void opensThePortThatAnAddressNames(String value, String policy, String ports)
+            throws IOException, InterruptedException {
+        JsonNode rules =
+                at(
+                        chart(FEATURES + " --set '" + value + "'"),
+                        "NetworkPolicy " + policy,
+                        "/spec/egress");
+        assertEquals(
+                ports,
+                rules.findValues("port").stream()
+                        .map(JsonNode::toString)
+                        .collect(Collectors.joining(" ")));
+    }
+
+    @Test
+    void refusesMoreNamesThanARouteTakes() throws IOException, InterruptedException {
+        String command = "helm template chart " + FEATURES + " --set 'console.otherHosts={%sa}'";
+        run(0, command.formatted("a,".repeat(14)));
+        assertTrue(run(1, command.formatted("a,".repeat(15))).contains("console.otherHosts"));
     }
 
     @Test
@@ -263,6 +321,9 @@ class ChartTest {
         Map<String, JsonNode> after = overlay();
 
         assertTrue(before.containsKey("Namespace culver"));
+        assertTrue(
+                before.keySet().removeIf(it -> it.startsWith("ConfigMap backup-")),
+                "named by the hash of its script");
         for (String name : before.keySet()) {
             for (String field :
                     List.of(
@@ -285,7 +346,7 @@ class ChartTest {
                 "",
                 run(
                         0,
-                        "shellcheck render proof/cassandra-image && shellcheck -s sh chart/files/check && flake8 --max-line-length=140 proof proof/run"));
+                        "shellcheck render proof/cassandra-image && shellcheck -s sh chart/files/check chart/files/restore-account && flake8 --max-line-length=140 proof proof/run"));
         run(0, "cd proof && mypy --strict --cache-dir=/dev/null run *.py");
     }
 }

@@ -30,8 +30,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * The three calls of the Kubernetes API that hooks need, in one namespace. A client library would
- * be loaded into each server for them.
+ * The few calls of the Kubernetes API that hooks need, in one namespace. A client library would be
+ * loaded into each server for them.
  *
  * @param namespace the URL of its objects, ending in a slash
  */
@@ -71,6 +71,27 @@ record KubernetesApi(HttpClient client, String namespace, String token) {
         var tls = SSLContext.getInstance("TLS");
         tls.init(null, managers.getTrustManagers(), null);
         return tls;
+    }
+
+    /** The same for the objects of an API group, such as {@code apps/v1}. */
+    KubernetesApi group(String name) {
+        return new KubernetesApi(
+                client, namespace.replace("/api/v1/", "/apis/" + name + "/"), token);
+    }
+
+    /** Returns false, and changes nothing, if the object has changed since it was read. */
+    boolean replace(String path, JsonNode object) throws IOException, InterruptedException {
+        HttpRequest request =
+                request(path)
+                        .header("Content-Type", "application/json")
+                        .PUT(HttpRequest.BodyPublishers.ofString(object.toString()))
+                        .build();
+        HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() == 409) {
+            return false;
+        }
+        var _ = body(response);
+        return true;
     }
 
     /** Empty only if the API says that there is no such object. */
