@@ -214,5 +214,6 @@ def production(image: str, tools: str, address: str, directory: Path) -> None:
     culver(release, "account", "delete", "--now", ACCOUNTS[0])
     type_in(*printed("docs/operating/backup.md", "Restore one account on Kubernetes"))
     require(contents(release, ACCOUNTS[0]) == mail[ACCOUNTS[0]], "the mail of the restored account differs")
+    log_in(release, ACCOUNTS[0], app_password).logout()
     report("an account alone is back")
     autoscale(release, network)

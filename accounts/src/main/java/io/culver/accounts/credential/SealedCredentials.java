@@ -69,13 +69,20 @@ public final class SealedCredentials implements CredentialStore {
                 .anyMatch(it -> keys.open(it.value(), place(account, it)).isEmpty());
     }
 
+    /** An account that was packed from a backup has its credentials as they were stored. */
     private Octets seal(AccountId account, StoredCredential credential) {
-        return keys.seal(credential.value(), place(account, credential));
+        return SealingKeys.isSealed(credential.value())
+                ? credential.value()
+                : keys.seal(credential.value(), place(account, credential));
     }
 
     public StoredCredential open(AccountId account, StoredCredential sealed) {
+        byte[] place = place(account, sealed);
         return sealed.with(
-                keys.open(sealed.value(), place(account, sealed))
+                keys.open(sealed.value(), place)
+                        .flatMap(it ->
+                                keys.open(
+                                        it, place)) // 0.6 has sealed such credentials a second time
                         .orElseThrow(() -> keyMissing(account)));
     }
 

@@ -69,6 +69,22 @@ class SealedCredentialsTest extends CredentialStoreContract {
         assertEquals(List.of(FACTOR.with(Octets.EMPTY)), sealed.list(ADA));
     }
 
+    /** As an account brings it that was packed from a backup. */
+    @Test
+    void takesACredentialThatIsSealedAlready() {
+        sealed.add(ADA, FACTOR);
+        StoredCredential packed = store.list(ADA).getFirst();
+        store.deleteAll(ADA);
+        sealed.add(ADA, packed);
+        assertEquals(List.of(packed), store.list(ADA));
+        assertEquals(List.of(FACTOR), sealed.list(ADA));
+
+        byte[] place = (ADA + "/" + FACTOR.id()).getBytes(StandardCharsets.US_ASCII);
+        Octets twice = SealingKeys.parse(List.of(KEY), new Random(1)).seal(packed.value(), place);
+        assertTrue(store.replace(ADA, packed, twice));
+        assertEquals(List.of(FACTOR), sealed.list(ADA), "as 0.6 has stored it");
+    }
+
     @Test
     void opensNothingInAnotherPlace() {
         sealed.add(ADA, FACTOR);

@@ -91,7 +91,7 @@ public final class SealingKeys {
                 || (isSealed(stored) && open(keys.getFirst(), stored, place).isPresent());
     }
 
-    private static boolean isSealed(Octets stored) {
+    public static boolean isSealed(Octets stored) {
         return stored.size() > 0 && stored.shared()[0] == SEALED;
     }
 
