@@ -3,23 +3,31 @@ package io.culver.imap.wire;
 import io.culver.model.InternalDate;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.Month;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.format.ResolverStyle;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Parses and formats {@code date} and {@code date-time}. RFC 9051 §9 */
 public final class Dates {
 
     private static final WordMap<Month> MONTHS = months();
-    private static final DateTimeFormatter DATE_TIME = formatter("d-MMM-uuuu HH:mm:ss xx");
-    private static final DateTimeFormatter WRITTEN = formatter("dd-MMM-uuuu HH:mm:ss xx");
+    private static final DateTimeFormatter WRITTEN =
+            DateTimeFormatter.ofPattern("dd-MMM-uuuu HH:mm:ss xx", Locale.ROOT);
 
-    /** The length of {@code date-time}. Only the first digit of the day may be missing. */
-    private static final int DATE_TIME_LENGTH = "dd-MMM-yyyy HH:mm:ss +zzzz".length();
+    /** The date, the time, and whatever follows as the zone. */
+    private static final Pattern DATE_TIME =
+            Pattern.compile(
+                    "([-0-9A-Za-z]{10,11}) ([0-9]{2}):([0-9]{2}):([0-5][0-9]|60)(?: (.*))?");
+
+    /** Also {@code --400}, which node-imap writes for {@code -0400}. */
+    private static final Pattern ZONE = Pattern.compile("([-+])-?([0-9]{1,2})([0-9]{2})");
 
     private Dates() {}
 
@@ -31,33 +39,50 @@ public final class Dates {
         return months;
     }
 
-    private static DateTimeFormatter formatter(String pattern) {
-        return new DateTimeFormatterBuilder()
-                .parseCaseInsensitive()
-                .appendPattern(pattern)
-                .toFormatter(Locale.ROOT)
-                .withResolverStyle(ResolverStyle.STRICT);
-    }
-
     /** {@code date-time} without its quotes. */
     public static String format(InternalDate date) {
         return WRITTEN.format(date.toOffsetDateTime());
     }
 
     /**
-     * {@code date-time} without its quotes. The day may be padded with a space or 0; a day without
-     * padding is wrong, but accepted.
+     * {@code date-time} without its quotes. As Dovecot does, this also accepts a day without
+     * padding, a leap second, and any zone.
      */
     static Optional<InternalDate> parseDateTime(String text) {
-        String unpadded = text.strip();
-        if (unpadded.length() < DATE_TIME_LENGTH - 1 || unpadded.length() > DATE_TIME_LENGTH) {
+        Matcher parts = DATE_TIME.matcher(text.strip());
+        if (!parts.matches()) {
             return Optional.empty();
         }
         try {
-            return Optional.of(InternalDate.of(OffsetDateTime.parse(unpadded, DATE_TIME)));
+            LocalTime time =
+                    LocalTime.of(
+                            number(parts, 2), number(parts, 3), Math.min(59, number(parts, 4)));
+            ZoneOffset zone = zone(Objects.requireNonNullElse(parts.group(5), ""));
+            return parseDate(parts.group(1))
+                    .map(it -> InternalDate.of(OffsetDateTime.of(it, time, zone)));
         } catch (DateTimeException | IllegalArgumentException bad) {
             return Optional.empty();
         }
+    }
+
+    /** UTC if it cannot be read. */
+    private static ZoneOffset zone(String text) {
+        // In a zone with half an hour, node-imap loses the hours. Most people in such a zone live
+        // in India.
+        Matcher parts = ZONE.matcher(text.equals("+.530") ? "+0530" : text);
+        if (!parts.lookingAt()) {
+            return ZoneOffset.UTC;
+        }
+        int seconds =
+                (60 * number(parts, 2) + number(parts, 3))
+                        * (parts.group(1).equals("-") ? -60 : 60);
+        return Math.abs(seconds) > ZoneOffset.MAX.getTotalSeconds()
+                ? ZoneOffset.UTC
+                : ZoneOffset.ofTotalSeconds(seconds);
+    }
+
+    private static int number(Matcher parts, int group) {
+        return Integer.parseInt(parts.group(group));
     }
 
     /** {@code date-text}: a day of one or two digits, or padded as in {@code date-time}. */
