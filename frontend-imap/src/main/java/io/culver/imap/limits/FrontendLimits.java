@@ -20,10 +20,16 @@ public final class FrontendLimits {
     public static final int LINE = 64 * 1024;
 
     /**
+     * The same if all but {@link #LINE} octets are those of sets: enough for 100,000 UIDs of ten
+     * digits.
+     */
+    public static final int LINE_WITH_SETS = 1280 * 1024;
+
+    /**
      * After login, a rejected line is skipped up to this length; the connection ends over a longer
      * one.
      */
-    public static final int LINE_SKIPPED = 256 * 1024;
+    public static final int LINE_SKIPPED = 256 * 1024 * 1024;
 
     /**
      * The lines, or the literals, of AUTHENTICATE and ID before login: OAuth tokens are long, and

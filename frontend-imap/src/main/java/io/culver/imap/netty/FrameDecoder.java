@@ -2,14 +2,18 @@ package io.culver.imap.netty;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.culver.imap.limits.ClientLimit;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.limits.UploadConfig;
+import io.culver.imap.protocol.Code;
+import io.culver.imap.protocol.Dialect;
 import io.culver.imap.protocol.Grammar;
 import io.culver.imap.protocol.Status;
 import io.culver.imap.session.Input;
 import io.culver.imap.wire.Frame;
 import io.culver.imap.wire.FrameOctets;
+import io.culver.model.share.TransferMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -45,6 +49,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
     /** The state of every line, so that a line costs no allocation. */
     private final FramingState.Line line = new FramingState.Line();
 
+    private final LongCommands longCommands = new LongCommands(TransferMemory.OF_THIS_PROCESS);
+
     private FramingLimits limits = FramingLimits.BEFORE_LOGIN;
     private FramingState state = FramingState.FirstOctet.INSTANCE;
     private PendingCommand command = new PendingCommand();
@@ -60,6 +66,9 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
         /** Whether the line is too long depends on the outcome of a login before it. */
         PENDING_LOGIN,
+
+        /** The line is long, and so is a command before it that has not ended. */
+        LONG_COMMAND,
 
         /** Whether the octets are compressed or encrypted depends on the command before them. */
         TRANSPORT_CHANGE
@@ -127,8 +136,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
     /** Whether the socket should be read. */
     boolean wantsMore() {
-        boolean isBlocked =
-                obstacle == Obstacle.PENDING_LOGIN || obstacle == Obstacle.TRANSPORT_CHANGE;
+        boolean isBlocked = obstacle != Obstacle.NONE && obstacle != Obstacle.FULL_QUEUE;
         boolean isOffered = state instanceof FramingState.Message message && !message.isExpected;
         IncomingLiteral reader = command.message();
         return !isBlocked && !isOffered && (reader == null || !reader.isFull());
@@ -159,6 +167,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
     @Override
     public void channelInactive(ChannelHandlerContext context) throws Exception {
         close();
+        longCommands.close();
         super.channelInactive(context);
     }
 
@@ -205,17 +214,50 @@ final class FrameDecoder extends ByteToMessageDecoder {
             obstacle = Obstacle.PENDING_LOGIN;
             return;
         }
+        boolean needsRoom = beginsLongCommand(length);
+        if (needsRoom && longCommands.mustWait()) {
+            obstacle = Obstacle.LONG_COMMAND;
+            return;
+        }
         obstacle = Obstacle.NONE;
-        Optional<Status> error = limitsFor(in, length).checkLine(command, length, hits);
+        Optional<Status> error =
+                needsRoom && !longCommands.admit(context.channel())
+                        ? Optional.of(
+                                new Status(
+                                        Status.Kind.NO,
+                                        Optional.of(Code.UNAVAILABLE),
+                                        "No memory for so long a command now"))
+                        : limitsFor(in, length).checkLine(command, length, hits);
         if (error.isPresent()) {
             rejectLine(error.get(), context, in, length, out);
         } else if (end >= 0) {
             command.nesting().endLine();
             boolean hasCr = length > 0 && in.getByte(end - 1) == '\r'; // people type LF alone
-            FrameOctets octets = LineBuffer.read(in, hasCr ? length - 1 : length);
+            FrameOctets octets = readLine(in, hasCr ? length - 1 : length, context);
             in.skipBytes(hasCr ? 2 : 1);
             takeLine(context, octets, out);
         }
+    }
+
+    private boolean beginsLongCommand(int length) {
+        return !limits.isBeforeLogin()
+                && limits.isExceeded(command, length)
+                && !longCommands.isAdmitted()
+                && !command.isRejected()
+                && command.message() == null
+                && grammar.dialect().equals(Dialect.IMAP);
+    }
+
+    private FrameOctets readLine(ByteBuf in, int count, ChannelHandlerContext context) {
+        if (!longCommands.isAdmitted()) {
+            return LineBuffer.read(in, count);
+        }
+        FrameOctets octets = longCommands.read(in, count, context.channel());
+        if (LongCommands.hasTooMuchElse(command, octets)) {
+            hits.count(ClientLimit.LINE);
+            command.reject(Status.bad("Line too long"));
+        }
+        return octets;
     }
 
     /** Whether the line may be valid only if a login before it succeeds. */
@@ -230,6 +272,9 @@ final class FrameDecoder extends ByteToMessageDecoder {
     }
 
     private FramingLimits limitsFor(ByteBuf in, int length) {
+        if (longCommands.isAdmitted()) {
+            return limits.withSets();
+        }
         return limits.isExceeded(command, length)
                         && command.mayBeLongBeforeLogin(beginning(in, length), grammar)
                 ? limits.forLongCommand()
@@ -253,6 +298,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         command.reject(error);
         command.complete(Optional.empty()).ifPresent(out::add);
         command.ignoreRest();
+        longCommands.drop();
         var rejected = new FramingState.RejectedLine();
         state = rejected;
         skipLine(rejected, context, in, out);
@@ -293,6 +339,9 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private void endCommand(List<Object> out) {
         Optional<Input> input = command.complete(Optional.empty());
         if (input.isPresent()) {
+            if (input.get() instanceof Input.Line) {
+                longCommands.handOver();
+            }
             out.add(input.get());
             if (input.get() instanceof Input.Line complete && complete.changesTransport()) {
                 obstacle = Obstacle.TRANSPORT_CHANGE;
@@ -302,6 +351,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
     }
 
     private void nextCommand() {
+        longCommands.drop();
         command = command.next();
         nextLine();
     }
@@ -384,6 +434,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
                 previous == null ? new MessageControl(this, context) : previous.control();
         var literal = new IncomingLiteral(header, control, stallTimeout, hits);
         command.complete(Optional.of(literal)).ifPresent(out::add);
+        longCommands.handOver();
         command = command.after(literal);
         var message = new FramingState.Message(literal);
         state = message;

@@ -82,6 +82,20 @@ record FramingLimits(
         return isBeforeLogin() ? LONG_COMMAND_BEFORE_LOGIN : this;
     }
 
+    /** The limits for a command that has the memory for long sets of messages. */
+    FramingLimits withSets() {
+        return new FramingLimits(
+                FrontendLimits.LINE_WITH_SETS,
+                depth,
+                skippedLine,
+                literal,
+                literalsSum,
+                literals,
+                nonSynchronizing,
+                skippedLiteral,
+                message);
+    }
+
     boolean isBeforeLogin() {
         return message == 0;
     }

@@ -39,6 +39,7 @@ final class PendingCommand {
     private boolean isAnswered;
 
     private int lineOctets;
+    private long otherOctets;
     private long literalOctets;
     private int literalCount;
 
@@ -66,7 +67,7 @@ final class PendingCommand {
     }
 
     void addLine(FrameOctets line, Grammar grammar) {
-        if (lines.isEmpty() && !isAfterMessage) {
+        if (lineOctets == 0 && !isAfterMessage) {
             start = CommandStart.of(line, grammar);
         }
         lineOctets += line.length();
@@ -138,6 +139,15 @@ final class PendingCommand {
 
     Nesting nesting() {
         return nesting;
+    }
+
+    /**
+     * Counts octets of a long line that are no part of a set, and returns those of the whole
+     * command.
+     */
+    long countOtherOctets(long more) {
+        otherOctets = (otherOctets == 0 ? lineOctets : otherOctets) + more;
+        return otherOctets;
     }
 
     int lineOctets() {

@@ -206,13 +206,16 @@ class FrameDecoderTest {
     @Test
     void continuesAfterALongLineAfterLogin() {
         decoder.trust();
-        send("a X \"" + "x".repeat(FrontendLimits.LINE));
+        send("a X \"" + "x".repeat(FrontendLimits.LINE_WITH_SETS));
         assertEquals(List.of("a BAD"), received());
         send("x".repeat(FrontendLimits.LINE) + "\"\r\nb NOOP\r\n");
         assertEquals(List.of("b NOOP"), received());
         send("c X " + "x".repeat(FrontendLimits.LINE) + "{4+}\r\nd NO {1}\r\ne NOOP\r\n");
         assertEquals(List.of("c BAD", "e NOOP"), received());
-        send("f X " + "x".repeat(FrontendLimits.LINE_SKIPPED));
+        String mebibyte = "x".repeat(1 << 20);
+        for (int sent = 0; sent <= FrontendLimits.LINE_SKIPPED; sent += mebibyte.length()) {
+            send("f X " + mebibyte);
+        }
         assertEquals(List.of("f BAD", "* BYE [LIMIT] and close"), received());
     }
 
