@@ -77,6 +77,10 @@ public enum MailboxLimit {
         return new LimitException(this, error, text);
     }
 
+    public MailException refusal(String more) {
+        return new LimitException(this, error, text + more);
+    }
+
     /** A refusal that sheds load, with the time to wait. */
     public MailException refusal(Duration retryAfter) {
         return new LimitException(this, error, text, retryAfter);

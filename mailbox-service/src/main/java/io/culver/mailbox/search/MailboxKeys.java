@@ -31,7 +31,12 @@ final class MailboxKeys {
     private MailboxKeys(long[] uids, List<MessageKeys> keys) {
         this.uids = uids;
         this.keys = keys;
-        octets = keys.stream().mapToLong(it -> it.octets() + UID_OCTETS).sum();
+        octets = keys.stream().mapToLong(it -> octets(it)).sum();
+    }
+
+    /** The heap that one message takes here. */
+    static long octets(MessageKeys keys) {
+        return keys.octets() + UID_OCTETS;
     }
 
     /** Finds the keys of messages that {@link #with} was called for. */

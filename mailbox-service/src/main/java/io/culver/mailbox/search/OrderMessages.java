@@ -21,6 +21,7 @@ import io.culver.model.SortResult;
 import io.culver.model.ThreadAlgorithm;
 import io.culver.model.ThreadMember;
 import io.culver.model.Uid;
+import io.culver.model.UidSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -69,18 +70,35 @@ public final class OrderMessages {
             Progress progress) {
         SearchMessages.Found found = search.search(use, mailbox, criteria);
         try (Turn turn = turns.begin(use.account())) {
-            List<Candidate> sorted =
-                    Sorting.sort(
-                            candidates(use.account(), found, NeededKeys.of(order), turn, progress),
-                            order,
-                            found.result().relevancy());
             return new Sorted(
                     new SortResult(
-                            sorted.stream().map(Candidate::uid).toList(),
+                            sortedUids(use.account(), found, order, turn, progress),
                             found.result().highest(),
                             found.result().relevancy()),
                     found.at());
         }
+    }
+
+    private List<Uid> sortedUids(
+            AccountId account,
+            SearchMessages.Found found,
+            SortOrder order,
+            Turn turn,
+            Progress progress) {
+        UidSet uids = found.result().uids();
+        if (DateOrder.canSort(order, uids.size()) && !keys.cachesDatesOf(uids.size())) {
+            turn.compute(uids.size());
+            return DateOrder.sort(
+                    found.mailbox().messages().select(uids),
+                    order.criteria().getFirst().isReverse(),
+                    it -> keys.uncached(account, it, NeededKeys.DATE),
+                    progress);
+        }
+        List<Candidate> candidates =
+                candidates(account, found, NeededKeys.of(order), turn, progress);
+        return Sorting.sort(candidates, order, found.result().relevancy()).stream()
+                .map(Candidate::uid)
+                .toList();
     }
 
     /** Arranges the matching messages in threads. Fails as {@link #sort}. */

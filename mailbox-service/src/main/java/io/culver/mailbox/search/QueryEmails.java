@@ -9,7 +9,6 @@ import io.culver.mailbox.domain.SelectedRows;
 import io.culver.mailbox.email.Difference;
 import io.culver.mailbox.email.EmailView;
 import io.culver.mailbox.email.EmailViews;
-import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.OrderingLimits;
 import io.culver.mailbox.order.MessageKeys;
 import io.culver.mailbox.order.NeededKeys;
@@ -219,7 +218,7 @@ public final class QueryEmails implements EmailViews.Turns {
                             (_, _) -> {});
             octets += read.octets();
             if (octets > keys.heap().octets()) {
-                throw MailboxLimit.SORT_KEYS.refusal();
+                throw keys.tooMany(octets);
             }
             turn.reserve(octets);
             Function<Uid, MessageKeys> ofUid = read.ascending();

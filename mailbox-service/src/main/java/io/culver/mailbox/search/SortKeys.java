@@ -22,6 +22,7 @@ import io.culver.mime.HeaderBlock;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
+import io.culver.model.HeapShare;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.MessageMeta;
@@ -44,6 +45,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +59,7 @@ public final class SortKeys {
 
     private static final int WEIGHT_UNIT = 1024;
 
+    private static final int SAMPLE = 500;
     private static final Set<MetaPart> PARTS =
             Collections.unmodifiableSet(EnumSet.of(MetaPart.ENVELOPE, MetaPart.LISTED_FIELDS));
 
@@ -89,6 +92,42 @@ public final class SortKeys {
     /** The heap that the keys of one command may take. */
     DataSize heap() {
         return heap;
+    }
+
+    /** Whether the dates of so many messages fit. */
+    boolean cachesDatesOf(long messages) {
+        return messages * MailboxKeys.octets(MessageKeys.NONE) <= heap.octets();
+    }
+
+    /** The keys of a few contents, in the order of the list. */
+    List<MessageKeys> uncached(AccountId account, List<EmailId> emails, NeededKeys needed) {
+        return make(
+                account,
+                emails,
+                needed,
+                new Tally(emails.size(), Long.MAX_VALUE, _ -> {}, (_, _) -> {}));
+    }
+
+    /** Refuses before the work if the keys of a sample show that all of them would not fit. */
+    private void requireRoom(AccountId account, List<EmailId> emails, NeededKeys needed) {
+        if (emails.size() < 10 * SAMPLE
+                || (long) emails.size() * 4 * OrderingLimits.USUAL_KEYS_OCTETS < heap.octets()) {
+            return;
+        }
+        List<EmailId> sample =
+                IntStream.range(0, SAMPLE)
+                        .mapToObj(it -> emails.get(it * (emails.size() / SAMPLE)))
+                        .toList();
+        long octets =
+                uncached(account, sample, needed).stream()
+                                .mapToLong(it -> MailboxKeys.octets(it))
+                                .sum()
+                        * emails.size()
+                        / SAMPLE;
+        // A sample may err a little, and must not refuse what fits.
+        if (octets > heap.octets() * 21 / 20) {
+            throw tooMany(octets);
+        }
     }
 
     /** In another life of the account, the same UIDs can be other messages. */
@@ -128,12 +167,14 @@ public final class SortKeys {
         cached.extracting.lock();
         try {
             Function<List<EmailId>, List<MessageKeys>> make =
-                    emails ->
-                            make(
-                                    account,
-                                    emails,
-                                    key.parts,
-                                    new Tally(emails.size(), reserve, progress));
+                    emails -> {
+                        requireRoom(account, emails, key.parts);
+                        return make(
+                                account,
+                                emails,
+                                key.parts,
+                                new Tally(emails.size(), heap.octets(), reserve, progress));
+                    };
             now = cached.keys.with(mailbox.messages(), messages, make);
             if (now.octets() > heap.octets()) { // without those of earlier commands they may fit
                 now = MailboxKeys.NONE.with(mailbox.messages(), messages, make);
@@ -144,13 +185,21 @@ public final class SortKeys {
         }
         mailboxes.asMap().computeIfPresent(key, (_, same) -> same); // updates the entry's weight
         if (now.octets() > heap.octets()) {
-            throw tooMany();
+            throw tooMany(now.octets());
         }
         return now;
     }
 
-    private static MailException tooMany() {
-        return MailboxLimit.SORT_KEYS.refusal();
+    /** Names the heap whose share for keys would hold these, and a tenth more. */
+    MailException tooMany(long octets) {
+        double needed =
+                1.1
+                        * (double) HeapShare.OF_THIS_PROCESS.heap().octets()
+                        * (double) octets
+                        / (double) Math.max(1, heap.octets());
+        return MailboxLimit.SORT_KEYS.refusal(
+                "; the server needs a heap of about %s MiB for them"
+                        .formatted((long) needed >> 20));
     }
 
     /**
@@ -189,12 +238,14 @@ public final class SortKeys {
     /** Counts keys on their way into the cache. */
     private final class Tally {
         private final int total;
+        private final long most;
         private final LongConsumer reserve;
         private final Progress progress;
         private long octets;
         private int done;
 
-        Tally(int total, LongConsumer reserve, Progress progress) {
+        Tally(int total, long most, LongConsumer reserve, Progress progress) {
+            this.most = most;
             this.total = total;
             this.reserve = reserve;
             this.progress = progress;
@@ -204,8 +255,8 @@ public final class SortKeys {
         MessageKeys count(MessageKeys made) {
             Effort.giveWay();
             octets += made.octets();
-            if (octets > heap.octets()) {
-                throw tooMany();
+            if (octets > most) {
+                throw tooMany(octets / (done + 1) * total);
             }
             reserve.accept(octets);
             if (++done % OrderingLimits.KEYS_PER_PROGRESS == 0) {
