@@ -10,6 +10,10 @@ public record AnnotationName(String value) implements Comparable<AnnotationName>
     /** The annotation that holds a mailbox's special use. RFC 6154 §4 */
     public static final AnnotationName SPECIAL_USE = new AnnotationName("/private/specialuse");
 
+    /** An account with this annotation gets no notice of a large loss. */
+    public static final AnnotationName NO_LOSS_NOTICES =
+            new AnnotationName("/private/vendor/culver/no-loss-notices");
+
     /** An account with this annotation belongs to nobody: others find it among shared mailboxes. */
     public static final AnnotationName SHARED_ACCOUNT =
             new AnnotationName("/shared/vendor/culver/shared-account");

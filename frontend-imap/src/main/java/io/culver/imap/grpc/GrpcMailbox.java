@@ -62,6 +62,7 @@ final class GrpcMailbox implements OpenMailbox {
     private final boolean claimsRecent;
     private final SharedChanges changes;
     private final GrpcSearch searches;
+    private final RecentDownloads downloads = new RecentDownloads(System::nanoTime);
     private MailboxSnapshot snapshot;
     private Rights rights;
 
@@ -251,7 +252,12 @@ final class GrpcMailbox implements OpenMailbox {
 
     @Override
     public ExpungeResult expunge(UidSet uids, Optional<ModSeq> since) {
-        return writes().expunge(uids, catchUp(since));
+        return writes().expunge(uids, downloads.among(uids), catchUp(since));
+    }
+
+    @Override
+    public void noteDownload(Uid uid) {
+        downloads.add(uid);
     }
 
     @Override
@@ -289,7 +295,9 @@ final class GrpcMailbox implements OpenMailbox {
 
     @Override
     public CopyResult move(UidSet uids, MailboxName target) {
-        return across(target).map(it -> it.move(uids)).orElseGet(() -> writes().move(uids, target));
+        return across(target)
+                .map(it -> it.move(uids))
+                .orElseGet(() -> writes().move(uids, downloads.among(uids), target));
     }
 
     @Override

@@ -115,12 +115,13 @@ final class GrpcMessageWrites {
         };
     }
 
-    ExpungeResult expunge(UidSet uids, Optional<CatchUp> catchUp) {
+    ExpungeResult expunge(UidSet uids, UidSet downloaded, Optional<CatchUp> catchUp) {
         var request =
                 ExpungeRequest.newBuilder()
                         .setAccountId(accountId)
                         .setMailboxId(mailbox.value())
-                        .setUids(UidSetCodec.encode(uids));
+                        .setUids(UidSetCodec.encode(uids))
+                        .setDownloaded(UidSetCodec.encode(downloaded));
         catchUp.ifPresent(request::setCatchUp);
         ExpungeResponse response =
                 calls.change(
@@ -151,8 +152,9 @@ final class GrpcMessageWrites {
         return transfer(uids, target, it -> ResultCodec.decode(stub().copy(it)));
     }
 
-    CopyResult move(UidSet uids, MailboxName target) {
-        return transfer(uids, target, it -> ResultCodec.decode(stub().move(asMove(it))));
+    CopyResult move(UidSet uids, UidSet downloaded, MailboxName target) {
+        return transfer(
+                uids, target, it -> ResultCodec.decode(stub().move(asMove(it, downloaded))));
     }
 
     /** COPY or MOVE within the account. */
@@ -173,9 +175,9 @@ final class GrpcMessageWrites {
         return result;
     }
 
-    /** Both requests have the same fields. */
-    private static MoveRequest asMove(CopyRequest copy) {
-        var move = MoveRequest.newBuilder();
+    /** A MOVE has all fields of a COPY. */
+    private static MoveRequest asMove(CopyRequest copy, UidSet downloaded) {
+        var move = MoveRequest.newBuilder().setDownloaded(UidSetCodec.encode(downloaded));
         var type = MoveRequest.getDescriptor();
         copy.getAllFields()
                 .forEach((field, value) ->

@@ -65,6 +65,11 @@ public interface FetchItem extends Named {
             return false;
         }
 
+        /** Whether it is all of the message. */
+        default boolean isWholeMessage() {
+            return false;
+        }
+
         /** The octets of the message that {@link #write} reads, if they are known in advance. */
         default Optional<Span> reads(Message message) {
             return Optional.empty();

@@ -193,4 +193,10 @@ public interface OpenMailbox {
      */
     List<ThreadMember> thread(
             SearchCriteria criteria, ThreadAlgorithm algorithm, Progress progress);
+
+    /**
+     * Notes that the client has got the whole message. Removing it soon is then no loss to tell the
+     * user of.
+     */
+    default void noteDownload(Uid uid) {}
 }

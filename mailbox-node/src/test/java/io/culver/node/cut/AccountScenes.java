@@ -61,6 +61,8 @@ final class AccountScenes {
                                         "users",
                                         "eve@b.example:{PLAIN}correct horse 1\nmay@b.example:{PLAIN}correct horse 1\n"))
                         .with(MANY, NO_STATUS),
+                Scene.of("account loss-notices {account:$ada, setting:'off'}")
+                        .then("account loss-notices {account:$ada, setting:'on'}"),
                 Scene.of("account names {account:$ada, separator:'.'}")
                         .then("account names {account:$ada, reset:true}"),
                 Scene.of("account quota {account:$ada, storage:'1G'}")

@@ -202,6 +202,10 @@ public final class AccountState {
         return quotaSettings;
     }
 
+    public boolean wantsLossNotices() {
+        return !annotations().values().containsKey(AnnotationName.NO_LOSS_NOTICES);
+    }
+
     /** Whether the account belongs to no user. */
     public boolean isSharedAccount() {
         return annotations().values().containsKey(AnnotationName.SHARED_ACCOUNT);

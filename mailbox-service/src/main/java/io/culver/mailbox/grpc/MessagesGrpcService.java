@@ -10,6 +10,7 @@ import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.CallOrigin;
 import io.culver.mailbox.search.OrderMessages;
 import io.culver.mailbox.search.SearchMessages;
 import io.culver.model.AccountId;
@@ -176,7 +177,14 @@ public final class MessagesGrpcService extends MessagesGrpc.MessagesImplBase {
                         NumberCodec.mailboxId(request.getMailboxId()),
                         UidSetCodec.decode(request.getUids()));
         Answer.Expunged expunged =
-                access.execute(request.getAccountId(), request, change, Answer.Expunged.class);
+                CallOrigin.afterDownloading(
+                        UidSetCodec.decode(request.getDownloaded()),
+                        () ->
+                                access.execute(
+                                        request.getAccountId(),
+                                        request,
+                                        change,
+                                        Answer.Expunged.class));
         var answer = ResultCodec.encode(expunged.result()).toBuilder();
         new AttachedReads(access, request.getAccountId(), expunged.result().modSeq())
                 .changes(request.getCatchUp())
@@ -204,7 +212,14 @@ public final class MessagesGrpcService extends MessagesGrpc.MessagesImplBase {
                         UidSetCodec.decode(request.getUids()),
                         NameCodec.mailboxName(request.getTarget()));
         Answer.Copied moved =
-                access.execute(request.getAccountId(), request, change, Answer.Copied.class);
+                CallOrigin.afterDownloading(
+                        UidSetCodec.decode(request.getDownloaded()),
+                        () ->
+                                access.execute(
+                                        request.getAccountId(),
+                                        request,
+                                        change,
+                                        Answer.Copied.class));
         Unary.answer(response, ResultCodec.encodeMove(moved.result()));
     }
 

@@ -113,8 +113,14 @@ public final class MailboxLimits {
 
     // Requests that change an account
 
-    /** Octets of one log entry, and of all entries of a commit: one Cassandra batch. */
+    /** Octets of all entries of a commit that has several: one Cassandra batch. */
     public static final int COMMIT_OCTETS = 256 * 1024;
+
+    /**
+     * Octets of an entry that adds no content, and is alone in its commit: about two million ranges
+     * of UIDs.
+     */
+    public static final int ENTRY_OCTETS = 4 << 20;
 
     /** Entries of one commit. */
     public static final int COMMIT_ENTRIES = 64;

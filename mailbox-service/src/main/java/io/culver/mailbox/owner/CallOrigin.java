@@ -3,6 +3,7 @@ package io.culver.mailbox.owner;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.Origin;
+import io.culver.model.UidSet;
 import io.grpc.Context;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,6 +20,9 @@ public final class CallOrigin {
 
     private static final Context.Key<Optional<LoginName>> LOGIN =
             Context.keyWithDefault("login", Optional.empty());
+
+    private static final Context.Key<UidSet> DOWNLOADED =
+            Context.keyWithDefault("downloaded", UidSet.EMPTY);
 
     /**
      * The own account and the address of a person who calls an operation. Entries do not store
@@ -45,7 +49,22 @@ public final class CallOrigin {
 
     /** The same for an operation, whose caller may be a user. */
     public static <T> T during(Origin origin, Optional<ConsoleUser> user, Supplier<T> work) {
-        Context context = of(origin).withValue(USER, user);
+        return in(of(origin).withValue(USER, user), work);
+    }
+
+    /**
+     * Requests a removal of messages, of which the session has just downloaded these. Entries do
+     * not store that.
+     */
+    public static <T> T afterDownloading(UidSet uids, Supplier<T> removal) {
+        return in(Context.current().withValue(DOWNLOADED, uids), removal);
+    }
+
+    static UidSet downloaded() {
+        return DOWNLOADED.get();
+    }
+
+    private static <T> T in(Context context, Supplier<T> work) {
         Context before = context.attach();
         try {
             return work.get();

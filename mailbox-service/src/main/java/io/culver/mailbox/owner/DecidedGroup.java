@@ -215,10 +215,15 @@ final class DecidedGroup {
         EntryCodec.Linked linked = linked(plain, pending);
         Entry entry = linked.entry();
         Octets stored = EntryCodec.encode(linked);
-        if (stored.size() > MailboxLimits.COMMIT_OCTETS) {
+        // New messages can be added in batches, but a client cannot avoid the gaps of a mailbox.
+        int most =
+                change.contents().isEmpty()
+                        ? MailboxLimits.ENTRY_OCTETS
+                        : MailboxLimits.COMMIT_OCTETS;
+        if (stored.size() > most) {
             throw MailboxLimit.COMMIT_OCTETS.refusal();
         }
-        if (octets + stored.size() > MailboxLimits.COMMIT_OCTETS
+        if ((!entries.isEmpty() && octets + stored.size() > MailboxLimits.COMMIT_OCTETS)
                 || entries.size() == MailboxLimits.COMMIT_ENTRIES) {
             throw new OpenCommit.Full();
         }
@@ -232,7 +237,8 @@ final class DecidedGroup {
                         state.apply(entry, seq),
                         entry,
                         pending.consoleUser(),
-                        pending.login());
+                        pending.login(),
+                        pending.downloaded());
         environment.receiver().check(account, step);
         state = step.after();
         steps.add(step);

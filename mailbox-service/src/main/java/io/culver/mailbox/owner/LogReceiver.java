@@ -7,6 +7,7 @@ import io.culver.mailbox.domain.Outline;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.Origin;
+import io.culver.model.UidSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,6 +24,7 @@ public interface LogReceiver {
      * An entry that is about to be committed. Its states may be those of an {@link Outline}.
      *
      * @param login the name of the user whose mail program requested it, who may be a guest
+     * @param downloaded messages of the changed mailbox that this program has just downloaded whole
      */
     record Decided(
             AccountState before,
@@ -31,7 +33,8 @@ public interface LogReceiver {
             AccountState after,
             Entry entry,
             Optional<CallOrigin.ConsoleUser> consoleUser,
-            Optional<LoginName> login) {}
+            Optional<LoginName> login,
+            UidSet downloaded) {}
 
     /**
      * Is called once a commit has ended, with any outcome. Its requests and the next commit wait

@@ -8,6 +8,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Origin;
+import io.culver.model.UidSet;
 import io.culver.proto.log.LogFacts;
 import io.culver.storage.WritePermit;
 import io.opentelemetry.context.Context;
@@ -30,6 +31,7 @@ final class PendingRequest {
     private final Optional<CallOrigin.ConsoleUser> consoleUser = CallOrigin.consoleUser();
     private final Optional<LoginName> login = CallOrigin.login();
 
+    private final UidSet downloaded = CallOrigin.downloaded();
     private final WritePermit permit;
     private final Context trace = Context.current();
     private final LogFacts facts = LogFacts.current();
@@ -92,6 +94,10 @@ final class PendingRequest {
 
     Origin origin() {
         return origin;
+    }
+
+    UidSet downloaded() {
+        return downloaded;
     }
 
     Optional<LoginName> login() {

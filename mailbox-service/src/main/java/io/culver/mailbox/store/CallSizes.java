@@ -12,7 +12,7 @@ public final class CallSizes {
 
     public static void check(Commit commit) {
         commit.entries()
-                .forEach(entry -> atMost(MailboxLimits.COMMIT_OCTETS, entry.size(), "entry"));
+                .forEach(entry -> atMost(MailboxLimits.ENTRY_OCTETS, entry.size(), "entry"));
         commit.outline().ifPresent(CallSizes::checkOutline);
     }
 

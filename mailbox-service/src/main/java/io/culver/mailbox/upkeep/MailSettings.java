@@ -120,6 +120,16 @@ public final class MailSettings {
                 .execute(newOp(), new Request.SetMetadata(Optional.empty(), changes));
     }
 
+    /** Sets whether an account is told of large losses. Fails with {@code NO_SUCH_ACCOUNT}. */
+    public void setLossNotices(LoginName login, boolean isOn) {
+        Optional<Octets> value = isOn ? Optional.empty() : Optional.of(YES);
+        owners.owner(accounts.find(login))
+                .execute(
+                        newOp(),
+                        new Request.SetMetadata(
+                                Optional.empty(), Map.of(AnnotationName.NO_LOSS_NOTICES, value)));
+    }
+
     /** Sets whether an account belongs to no user. Fails with {@code NO_SUCH_ACCOUNT}. */
     public void setShared(LoginName login, boolean isShared) {
         Optional<Octets> value = isShared ? Optional.of(YES) : Optional.empty();

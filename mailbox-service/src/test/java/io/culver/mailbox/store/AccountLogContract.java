@@ -134,7 +134,7 @@ public abstract class AccountLogContract {
 
     @Test
     void keepsTheLargestEntries() {
-        Octets large = filled(MailboxLimits.COMMIT_OCTETS, (byte) 7);
+        Octets large = filled(MailboxLimits.ENTRY_OCTETS, (byte) 7);
         Commit commit = new Commit(newCommitId(), List.of(large, large, large, large));
         appended(Head.EMPTY, commit);
         List<LogEntry> read = log().entries(account, ModSeq.ZERO, ALL);
@@ -144,7 +144,7 @@ public abstract class AccountLogContract {
 
     @Test
     void refusesEntriesThatAreTooLarge() {
-        Octets tooLarge = filled(MailboxLimits.COMMIT_OCTETS + 1, (byte) 7);
+        Octets tooLarge = filled(MailboxLimits.ENTRY_OCTETS + 1, (byte) 7);
         Commit commit = new Commit(newCommitId(), List.of(tooLarge));
         assertThrows(
                 IllegalArgumentException.class, () -> log().append(account, Head.EMPTY, commit));

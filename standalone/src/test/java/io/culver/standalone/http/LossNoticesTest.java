@@ -199,6 +199,39 @@ class LossNoticesTest {
     }
 
     @Test
+    void doesNotTellAProgramThatHasDownloadedTheMailOrAnAccountThatHasTurnedItOff() {
+        String[] deletion = {"STORE 1:* +FLAGS (\\Deleted)", "EXPUNGE"};
+        JmapUser desk = userWith(LARGE, "INBOX", "Queue");
+        desk.imap(
+                "SELECT INBOX",
+                "FETCH 1:* RFC822",
+                deletion[0],
+                deletion[1],
+                "SELECT Queue",
+                "FETCH 1:* BODY.PEEK[]",
+                "MOVE 1:* Trash");
+        JmapUser glancing = userWith(LARGE, "Lists");
+        glancing.imap(
+                "SELECT Lists", "FETCH 1:* (BODY[HEADER] BODY[]<0.5>)", deletion[0], deletion[1]);
+        JmapUser elsewhere = userWith(LARGE, "Lists");
+        elsewhere.imap("SELECT Lists", "FETCH 1:* BODY[]");
+        empty(elsewhere, "Lists");
+        JmapUser quiet = userWith(LARGE, "Lists");
+        api.call(root, "account loss-notices", "account", quiet.name(), "setting", "off").ok();
+        empty(quiet, "Lists");
+
+        awaitAWholePass();
+
+        Stream.of(desk, quiet).forEach(it -> assertEquals(List.of(), notices(it)));
+        Stream.of(glancing, elsewhere).forEach(it -> assertTold(it, "6 from “Lists”"));
+        assertTrue(
+                api.call(root, "account missing", "account", desk.name())
+                        .ok()
+                        .toString()
+                        .contains("Queue"));
+    }
+
+    @Test
     void tellsOnceADayAndOfPop3MoreRarely() throws IOException {
         JmapUser fetching = userWith(2 * LARGE, "INBOX");
         JmapUser ada = userWith(LARGE, "A", "B", "C");

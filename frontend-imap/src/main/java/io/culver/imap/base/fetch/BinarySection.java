@@ -26,6 +26,11 @@ record BinarySection(Section section, Optional<Partial> partial, boolean isSize,
     }
 
     @Override
+    public boolean isWholeMessage() {
+        return !isSize && section.equals(Section.MESSAGE) && partial.isEmpty();
+    }
+
+    @Override
     public boolean readsOctets() {
         return true;
     }

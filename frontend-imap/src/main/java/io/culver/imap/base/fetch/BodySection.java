@@ -64,6 +64,11 @@ record BodySection(
     }
 
     @Override
+    public boolean isWholeMessage() {
+        return section.equals(Section.MESSAGE) && partial.isEmpty();
+    }
+
+    @Override
     public boolean readsOctets() {
         return !section.isInMessageHeader();
     }

@@ -52,6 +52,7 @@ final class FetchResponses {
     private final Responder out;
     private final CachedAttributes cached;
     private final Rights rights;
+    private final boolean isDownload;
     private final boolean showsFlags;
     private final boolean showsModSeqs;
     private final ResponseOptions responseOptions;
@@ -83,6 +84,7 @@ final class FetchResponses {
                 new CachedAttributes(
                         attributes, selected.mailbox().account().id(), out.isUtf8(), cache);
         this.rights = selected.rights();
+        this.isDownload = attributes.stream().anyMatch(FetchItem.Attribute::isWholeMessage);
         this.showsFlags = attributes.contains(FetchItems.FLAGS);
         this.showsModSeqs = attributes.stream().anyMatch(FetchItem.Attribute::showsModSeq);
         this.responseOptions = selected.session().responseOptions();
@@ -272,6 +274,9 @@ final class FetchResponses {
         skipDamaged(() -> {
             out.send(response -> write(number.get(), message, response));
             found++;
+            if (isDownload) {
+                mailbox.noteDownload(row.uid());
+            }
         });
     }
 

@@ -40,6 +40,7 @@ public record SettingsTopic(
                             ChangeRetention.class,
                             KeepUidls.class,
                             SetActsForOthers.class,
+                            SetLossNotices.class,
                             SetSharedAccount.class,
                             ShowAccount.class),
                     Map.of());

@@ -10,6 +10,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.Origin;
+import io.culver.model.UidSet;
 import io.culver.model.login.ProgramName;
 import io.culver.node.feature.past.history.PastLimits;
 import java.time.Duration;
@@ -71,7 +72,9 @@ final class Removals implements LogReceiver {
     public Ended beforeCommit(AccountId account, List<Decided> entries) {
         for (Decided it : entries) {
             long messages =
-                    it.origin() instanceof Origin.Login ? removed(it.before(), it.change()) : 0;
+                    it.origin() instanceof Origin.Login && it.before().wantsLossNotices()
+                            ? removed(it.before(), it.change(), it.downloaded())
+                            : 0;
             if (messages > 0) {
                 Instant time = it.entry().time().truncatedTo(ChronoUnit.MILLIS);
                 long byPop3 = isPop3(it.origin()) ? messages : 0;
@@ -93,13 +96,17 @@ final class Removals implements LogReceiver {
         return origin instanceof Origin.Login it && it.client().program().equals(ProgramName.POP3);
     }
 
-    /** Emptying Trash or Junk and filing mail are frequent, and must not count. */
-    private static long removed(AccountState before, Change change) {
+    /**
+     * Emptying Trash or Junk and filing mail are frequent, and must not count. Nor do help desks,
+     * which delete what they have fetched.
+     */
+    private static long removed(AccountState before, Change change, UidSet downloaded) {
         return switch (change) {
-            case Change.MessagesExpunged it when isKept(before, it.mailbox()) -> it.uids().size();
+            case Change.MessagesExpunged it when isKept(before, it.mailbox()) ->
+                    it.uids().minus(downloaded).size();
             case Change.MessagesMoved it
                     when isKept(before, it.source()) && !isKept(before, it.target()) ->
-                    it.sourceUids().size();
+                    it.sourceUids().minus(downloaded).size();
             case Change.MailboxDeleted it when isKept(before, it.mailbox()) ->
                     before.requireMailbox(it.mailbox()).messages().count();
             case Change.MailboxesRenamed it when DiscardedMail.isInTrash(before, it.to()) ->

@@ -120,7 +120,9 @@ final class AccountLogTable {
 
     private static final long HEAD_ROW = Long.MAX_VALUE;
 
-    /** Rows per page: at most 32 MiB, if all entries have the largest size. */
+    /**
+     * Rows per page: at most 32 MiB, unless they are changes of over 130,000 ranges of UIDs each.
+     */
     private static final int PAGE_ROWS = 128;
 
     /**

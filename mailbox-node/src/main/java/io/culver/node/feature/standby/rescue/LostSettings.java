@@ -45,7 +45,7 @@ final class LostSettings {
     /** Culver sets these for itself, or other steps handle them. */
     private static final Pattern HANDLED =
             Pattern.compile(
-                    "/(private|shared)/vendor/culver/(sieve/.*|rescue/.*|.*push-until|name-form|shared-account|support-consent)|.*/sharedseen");
+                    "/(private|shared)/vendor/culver/(sieve/.*|rescue/.*|.*push-until|name-form|no-loss-notices|shared-account|support-consent)|.*/sharedseen");
 
     private final Rescue rescue;
     private final LoginName login;
@@ -112,6 +112,10 @@ final class LostSettings {
                 LostKind.ANNOTATIONS,
                 AccountState::isSharedAccount,
                 it -> LostChange.command("account shared", login, it ? "on" : "off"));
+        compare(
+                LostKind.ANNOTATIONS,
+                AccountState::wantsLossNotices,
+                it -> LostChange.command("account loss-notices", login, it ? "on" : "off"));
         compare(
                 LostKind.ANNOTATIONS,
                 LostSettings::nameOptions,

@@ -166,7 +166,8 @@ class HiddenChangesTest {
                             states.get(i + 1),
                             it,
                             Optional.empty(),
-                            Optional.empty());
+                            Optional.empty(),
+                            UidSet.EMPTY);
             if (SharedChange.of(decided).anyMatch(change -> change.concerns(GUEST))) {
                 return true;
             }
