@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * Normalizes texts for searches: two texts match if they are equal after folding. Applies
  * compatibility normalization (NFKC) and full Unicode case folding, and replaces white space,
- * including line breaks, by a single space. Accents are kept. Characters that are not displayed,
- * such as soft hyphens, are dropped.
+ * including line breaks, by a single space. Latin accents are kept; {@link Spellings} has the rules
+ * of other scripts. Characters that are not displayed, such as soft hyphens, are dropped.
  *
  * <p>This goes further than RFC 9051 §6.4.4 requires: {@code STRASSE} matches {@code straße},
  * {@code ﬁ} matches {@code fi}, full-width letters match ASCII ones, all forms of sigma and of the
@@ -43,15 +43,26 @@ public final class CaseFolding {
         this.line = new FoldedLine(text.length());
     }
 
-    /** Folds a text that is searched, or searched for. */
+    /** Folds a text that is searched. */
     public static String fold(String text) {
+        Effort.giveWay();
+        return foldAscii(text).orElseGet(() -> Spellings.fold(new CaseFolding(text).foldAll()));
+    }
+
+    /** Folds a text that is searched for. */
+    public static String foldWanted(String text) {
+        return Spellings.withoutLostSpaces(fold(text));
+    }
+
+    /** Folds without {@link Spellings}, as version 0.6 did. */
+    public static String foldCase(String text) {
         Effort.giveWay();
         return foldAscii(text).orElseGet(() -> new CaseFolding(text).foldAll());
     }
 
     /**
-     * Folds a searched text for what earlier versions indexed: they kept invisible characters,
-     * typographic hyphens, and both forms of some Japanese signs.
+     * Folds a searched text for what still earlier versions indexed: they kept invisible
+     * characters, typographic hyphens, and both forms of some Japanese signs.
      */
     public static String foldAsEarlier(String text) {
         var folded = new StringBuilder();
@@ -60,12 +71,12 @@ public final class CaseFolding {
             int c = text.codePointAt(at);
             boolean isHyphen = FoldedCharacters.isHyphen(c);
             if (isHyphen || FoldedCharacters.isInvisible(c) || FoldedCharacters.isJisSign(c)) {
-                folded.append(fold(text.substring(start, at)))
+                folded.append(foldCase(text.substring(start, at)))
                         .appendCodePoint(isHyphen ? '\u2010' : c);
                 start = at + Character.charCount(c);
             }
         }
-        return folded.append(fold(text.substring(start))).toString();
+        return folded.append(foldCase(text.substring(start))).toString();
     }
 
     /** Drops the characters that are not displayed, and changes nothing else. */

@@ -20,6 +20,9 @@ public final class MessageText {
         /** Receives the header of the message, which comes first, or of an embedded one. */
         void header(HeaderBlock header) throws IOException;
 
+        /** Is called before the name and the text of each part. */
+        default void begin(BodyPart part) {}
+
         /** Receives the decoded text of a part. It can only be read until this method returns. */
         void text(Reader text) throws IOException;
 
@@ -58,6 +61,7 @@ public final class MessageText {
         header(message);
         while (!next.isEmpty()) {
             BodyPart part = next.pop();
+            sink.begin(part);
             Optional<String> name = fileName(part.fields());
             if (name.isPresent()) {
                 sink.fileName(name.get());

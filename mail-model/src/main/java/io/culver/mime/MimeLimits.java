@@ -86,6 +86,9 @@ public final class MimeLimits {
     /** Octets that are read for these characters: enough for base64 and much markup. */
     public static final int SEARCHED_OCTETS_MAX = 4 << 20;
 
+    /** Text parts of at most this many octets in all fit into both budgets. */
+    public static final int WITHIN_BUDGET_OCTETS = SEARCHED_CHARS_MAX / 2;
+
     /** Octets of a message's own header that are searched. */
     public static final int SEARCHED_HEADER_OCTETS_MAX = 1 << 20;
 

@@ -99,6 +99,7 @@ public final class UnicodeCasemap {
                 .forEach(it -> decomposed.append(Normalizer.normalize(it, Normalizer.Form.NFKD)));
         return BREAK.splitAsStream(decomposed)
                 .map(UnicodeCasemap::withoutOpenEnds)
+                .filter(it -> !CaseFolding.fold(it).isBlank()) // the index lacks some spaces
                 .max(Comparator.comparingInt(String::length))
                 .orElse("");
     }

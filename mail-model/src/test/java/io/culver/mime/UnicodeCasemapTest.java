@@ -105,7 +105,7 @@ class UnicodeCasemapTest {
                 found++;
                 String part = UnicodeCasemap.indexedPart(searched);
                 assertTrue(
-                        CaseFolding.fold(text).contains(CaseFolding.fold(part)),
+                        CaseFolding.fold(text).contains(CaseFolding.foldWanted(part)),
                         () -> "'" + searched + "' in '" + text + "'");
             }
         }

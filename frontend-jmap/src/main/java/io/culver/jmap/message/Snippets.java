@@ -6,6 +6,7 @@ import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.RequestRooms;
 import io.culver.mime.CaseFolding;
 import io.culver.mime.PartText;
+import io.culver.mime.Spellings;
 import io.culver.mime.TextUse;
 import io.culver.mime.text.Substrings;
 import io.culver.model.BodyPart;
@@ -19,11 +20,11 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -80,7 +81,7 @@ public final class Snippets {
     /** The longest first; empty if there is none. */
     private static Optional<List<String>> folded(Stream<SearchCriteria.OfText> criteria) {
         List<String> texts =
-                criteria.map(it -> CaseFolding.fold(it.text()).strip())
+                criteria.map(it -> CaseFolding.foldWanted(it.text()).strip())
                         .filter(it -> !it.isEmpty())
                         .distinct()
                         .sorted(Comparator.comparingInt(String::length).reversed())
@@ -154,7 +155,7 @@ public final class Snippets {
     /** The characters that match once they are folded, as a search compares them. */
     private static BitSet marks(String text, List<String> texts) {
         var folded = new StringBuilder();
-        IntStream.Builder origins = IntStream.builder();
+        int[] origin = new int[256];
         for (int at = 0;
                 at < text.length() && folded.length() < 2 * READ_OCTETS;
                 at = text.offsetByCodePoints(at, 1)) {
@@ -163,12 +164,18 @@ public final class Snippets {
                     next.equals(" ")
                             && !folded.isEmpty()
                             && folded.charAt(folded.length() - 1) == ' ';
+            if (isBehindBreakInWord(folded, next)) {
+                folded.setLength(folded.length() - 1);
+            }
             for (int i = 0; i < next.length() && !isSecondSpace; i++) {
+                origin =
+                        folded.length() < origin.length
+                                ? origin
+                                : Arrays.copyOf(origin, 2 * origin.length);
+                origin[folded.length()] = at;
                 folded.append(next.charAt(i));
-                origins.add(at);
             }
         }
-        int[] origin = origins.build().toArray();
         var marks = new BitSet();
         byte[] longest = longestMatches(folded.toString(), texts);
         for (int at = 0; at < longest.length; ) {
@@ -179,6 +186,16 @@ public final class Snippets {
             at += Math.max(1, length);
         }
         return marks;
+    }
+
+    /** Whether the folded text ends in a space that counts as nothing before the next character. */
+    private static boolean isBehindBreakInWord(StringBuilder folded, String next) {
+        int space = folded.length() - 1;
+        return space > 0
+                && folded.charAt(space) == ' '
+                && !next.isEmpty()
+                && Spellings.isUnspaced(folded.codePointBefore(space))
+                && Spellings.isUnspaced(next.codePointAt(0));
     }
 
     /** For each offset, the length of the longest text that begins there, or 0. */

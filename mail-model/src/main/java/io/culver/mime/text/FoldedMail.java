@@ -15,11 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FoldedMail {
     private final UnaryOperator<String> folding;
+    private final UnaryOperator<String> foldingOfWanted;
     private final List<Field> header;
     private final List<Text> partHeader;
     private final List<Text> body;
 
-    private FoldedMail(UnaryOperator<String> folding, MailText mail) {
+    private FoldedMail(
+            UnaryOperator<String> folding, UnaryOperator<String> foldingOfWanted, MailText mail) {
+        this.foldingOfWanted = foldingOfWanted;
         this.folding = folding;
         this.header =
                 mail.header().stream()
@@ -31,18 +34,18 @@ public final class FoldedMail {
 
     /** Compares by {@link CaseFolding}, as the index does. */
     public static FoldedMail of(MailText mail) {
-        return new FoldedMail(CaseFolding::fold, mail);
+        return new FoldedMail(CaseFolding::fold, CaseFolding::foldWanted, mail);
     }
 
     /** Compares by i;unicode-casemap. RFC 5255 §4.2 */
     public static FoldedMail byCasemap(MailText mail) {
-        return new FoldedMail(UnicodeCasemap::fold, mail);
+        return new FoldedMail(UnicodeCasemap::fold, UnicodeCasemap::fold, mail);
     }
 
     /** Whether the message matches a search for text. */
     public boolean contains(SearchCriteria.OfText wanted) {
         Effort.giveWay();
-        String text = folding.apply(wanted.text());
+        String text = foldingOfWanted.apply(wanted.text());
         return switch (wanted) {
             case SearchCriteria.Header(var name, _) -> isInHeader(folding.apply(name), text);
             case SearchCriteria.Body _ -> isInBody(text);

@@ -3,7 +3,6 @@ package io.culver.mime.text;
 import io.culver.mime.HeaderBlock;
 import io.culver.mime.HeaderField;
 import io.culver.mime.MessageText;
-import io.culver.mime.MimeLimits;
 import io.culver.mime.TextUse;
 import io.culver.model.BodyFields;
 import io.culver.model.BodyPart;
@@ -17,23 +16,30 @@ import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Extracts the searchable text of a message. RFC 9051 §6.4.4 */
 public final class TextExtractor implements MessageText.Sink {
     private final List<MailText.Field> header = new ArrayList<>();
     private final List<String> partHeader = new ArrayList<>();
-    private final List<String> body = new ArrayList<>();
+    private final BodyBudget body = new BodyBudget();
+    private final Iterator<String> longHtml;
+    private BodyBudget.Rank rank = BodyBudget.Rank.BODY;
+    private boolean isLongHtml;
     private final char[] block = new char[8192];
-    private int charsLeft = MimeLimits.SEARCHED_CHARS_MAX;
     private boolean isInBody;
 
-    private TextExtractor() {}
+    private TextExtractor(List<String> longHtml) {
+        this.longHtml = longHtml.iterator();
+    }
 
     /**
      * Extracts the text. No content makes this fail.
      *
      * @param message its octets; parts without text may be missing
+     * @param longHtml what {@link LongHtml} has read, if these parts are missing
      * @param attached the texts of its attached documents
      * @param skipped see {@link MailText}
      */
@@ -41,33 +47,57 @@ public final class TextExtractor implements MessageText.Sink {
             EmailId email,
             MessageMeta meta,
             InputStream message,
+            List<String> longHtml,
             List<String> attached,
             int skipped) {
-        return extract(email, meta, message, attached, skipped, TextUse.SEARCH);
+        return new TextExtractor(longHtml)
+                .extract(email, meta, message, attached, skipped, TextUse.SEARCH);
+    }
+
+    /** The same without {@link LongHtml}. */
+    public static MailText extract(
+            EmailId email,
+            MessageMeta meta,
+            InputStream message,
+            List<String> attached,
+            int skipped) {
+        return extract(email, meta, message, List.of(), attached, skipped);
     }
 
     /** The text in which a legal hold finds each substring. */
-    public static MailText asEvidence(EmailId email, MessageMeta meta, InputStream message) {
-        return extract(email, meta, message, List.of(), 0, TextUse.EVIDENCE);
+    public static MailText asEvidence(
+            EmailId email, MessageMeta meta, InputStream message, List<String> longHtml) {
+        return new TextExtractor(longHtml)
+                .extract(email, meta, message, List.of(), 0, TextUse.EVIDENCE);
     }
 
-    private static MailText extract(
+    private MailText extract(
             EmailId email,
             MessageMeta meta,
             InputStream message,
             List<String> attached,
             int skipped,
             TextUse use) {
-        var extractor = new TextExtractor();
         try {
-            MessageText.read(meta.structure(), message, use, extractor);
+            MessageText.read(meta.structure(), message, use, this);
         } catch (IOException e) {
             throw new UncheckedIOException(e); // memory has no I/O errors
         }
-        extractor.header.addAll(EnvelopeAddresses.missing(meta.envelope(), extractor.header));
-        extractor.addPartHeaders(meta.structure());
-        extractor.body.addAll(attached);
-        return new MailText(email, extractor.header, extractor.partHeader, extractor.body, skipped);
+        header.addAll(EnvelopeAddresses.missing(meta.envelope(), header));
+        addPartHeaders(meta.structure(), body.left(BodyBudget.Rank.ATTACHED));
+        return new MailText(
+                email,
+                header,
+                partHeader,
+                Stream.concat(body.texts(), attached.stream()).toList(),
+                skipped);
+    }
+
+    @Override
+    public void begin(BodyPart part) {
+        boolean isAttached = part instanceof BodyPart.Leaf && TextSpans.isAttached(part.fields());
+        rank = isAttached ? BodyBudget.Rank.ATTACHED : BodyBudget.Rank.BODY;
+        isLongHtml = LongHtml.is(part);
     }
 
     /** The first header is the message's own; headers of embedded messages belong to the body. */
@@ -76,7 +106,7 @@ public final class TextExtractor implements MessageText.Sink {
         for (HeaderField field : block.fields()) {
             String text = field.text();
             if (isInBody) {
-                addToBody(field.name() + ": " + text);
+                body.add(BodyBudget.Rank.BODY, field.name() + ": " + text);
             } else {
                 header.add(new MailText.Field(field.name(), text));
             }
@@ -86,29 +116,27 @@ public final class TextExtractor implements MessageText.Sink {
 
     @Override
     public void text(Reader text) throws IOException {
+        if (isLongHtml && longHtml.hasNext()) {
+            body.add(rank, longHtml.next());
+            return;
+        }
+        int charsLeft = body.left(rank);
         var read = new StringBuilder();
         int count = 0;
         while (count >= 0 && read.length() < charsLeft) {
             read.append(block, 0, Math.min(count, charsLeft - read.length()));
             count = text.read(block);
         }
-        addToBody(read.toString());
+        body.add(rank, read.toString());
     }
 
     @Override
     public void fileName(String name) {
-        addToBody(name);
+        body.add(BodyBudget.Rank.NAME, name);
     }
 
-    private void addToBody(String text) {
-        String cut = text.substring(0, Math.min(text.length(), charsLeft));
-        charsLeft -= cut.length();
-        if (!cut.isEmpty()) {
-            body.add(cut);
-        }
-    }
-
-    private void addPartHeaders(BodyPart message) {
+    private void addPartHeaders(BodyPart message, int chars) {
+        int charsLeft = chars;
         Deque<BodyPart> next = new ArrayDeque<>();
         next.push(message);
         while (!next.isEmpty() && charsLeft > 0) {

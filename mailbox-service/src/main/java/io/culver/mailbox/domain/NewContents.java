@@ -3,6 +3,7 @@ package io.culver.mailbox.domain;
 import io.culver.model.EntryHash;
 import io.culver.model.ModSeq;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -39,6 +40,19 @@ public record NewContents(
     public static Roaring64Bitmap of(AccountState state) {
         Roaring64Bitmap emails = new Roaring64Bitmap();
         state.mailboxes().forEach(it -> addAll(it.messages(), emails));
+        return emails;
+    }
+
+    /** The same for those with more than so many octets. */
+    public static Roaring64Bitmap larger(AccountState state, long octets) {
+        Roaring64Bitmap emails = new Roaring64Bitmap();
+        for (MailboxState mailbox : state.mailboxes()) {
+            for (Segment segment : mailbox.messages().segments()) {
+                IntStream.range(0, segment.count())
+                        .filter(it -> segment.size(it).octets() > octets)
+                        .forEach(it -> emails.addLong(segment.email(it).value()));
+            }
+        }
         return emails;
     }
 

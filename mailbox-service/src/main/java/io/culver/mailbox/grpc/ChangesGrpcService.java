@@ -31,6 +31,7 @@ import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.ContentsRequest;
 import io.culver.proto.mailbox.v1.ContentsResponse;
 import io.culver.proto.mailbox.v1.KeptContentsRequest;
+import io.culver.proto.mailbox.v1.LargeContentsRequest;
 import io.culver.proto.mailbox.v1.LossesRequest;
 import io.culver.proto.mailbox.v1.LossesResponse;
 import io.culver.proto.mailbox.v1.NewsRequest;
@@ -204,6 +205,17 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
     public void keptContents(
             KeptContentsRequest request, StreamObserver<ContentsResponse> responses) {
         NewContents kept = owners.losses().kept(IdCodec.accountId(request.getAccountId()));
+        streaming.answer(responses, out -> send(kept, out));
+    }
+
+    @Override
+    public void largeContents(
+            LargeContentsRequest request, StreamObserver<ContentsResponse> responses) {
+        NewContents kept =
+                owners.losses()
+                        .keptLarger(
+                                IdCodec.accountId(request.getAccountId()),
+                                request.getAboveOctets());
         streaming.answer(responses, out -> send(kept, out));
     }
 

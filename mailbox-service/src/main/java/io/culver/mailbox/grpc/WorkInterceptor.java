@@ -97,6 +97,7 @@ public final class WorkInterceptor implements ServerInterceptor {
                     case "Changes/Contents",
                             "Changes/Losses",
                             "Changes/KeptContents",
+                            "Changes/LargeContents",
                             "Directory/AccountIds",
                             "Sweeping/Sweep" ->
                             Job.Kind.BACKGROUND;

@@ -14,6 +14,7 @@ import io.culver.storage.Parallel;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -80,27 +81,44 @@ public final class AccountLosses {
      * restored. Replays the retained past. Can fail with {@code NO_SUCH_ACCOUNT}.
      */
     public NewContents kept(AccountId account) {
+        return kept(account, new KeptContents(NewContents::of, -1));
+    }
+
+    /** The same for contents with more than so many octets. */
+    public NewContents keptLarger(AccountId account, long octets) {
+        return kept(account, new KeptContents(it -> NewContents.larger(it, octets), octets));
+    }
+
+    private NewContents kept(AccountId account, KeptContents kept) {
         Head head = damaged.requireHead(account);
-        var kept = new KeptContents();
         var past = new PastReader(account, environment, head);
         AccountState now =
                 damaged.watch(account, head, () -> past.replayShown(Optional.empty(), kept));
-        kept.emails.or(NewContents.of(now));
+        kept.emails.or(kept.inMailboxes.apply(now));
         return new NewContents(true, kept.emails, head.seq(), head.hash());
     }
 
     /** A replay visits only the entries that are not swept. */
     private static final class KeptContents implements PastVisitor {
         private final Roaring64Bitmap emails = new Roaring64Bitmap();
+        private final Function<AccountState, Roaring64Bitmap> inMailboxes;
+        private final long aboveOctets;
         private boolean hasBegun;
+
+        KeptContents(Function<AccountState, Roaring64Bitmap> inMailboxes, long aboveOctets) {
+            this.inMailboxes = inMailboxes;
+            this.aboveOctets = aboveOctets;
+        }
 
         @Override
         public boolean visit(AccountState before, ModSeq seq, Entry entry) {
             if (!hasBegun) {
                 hasBegun = true;
-                emails.or(NewContents.of(before));
+                emails.or(inMailboxes.apply(before));
             }
-            entry.change().contents().forEach(it -> emails.addLong(it.email().value()));
+            entry.change().contents().stream()
+                    .filter(it -> it.size().octets() > aboveOctets)
+                    .forEach(it -> emails.addLong(it.email().value()));
             return true;
         }
     }

@@ -12,8 +12,10 @@ import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.Store;
 import io.culver.mime.ListedFields;
+import io.culver.mime.TextUse;
 import io.culver.mime.text.AttachedDocuments;
 import io.culver.mime.text.FoldedMail;
+import io.culver.mime.text.LongHtml;
 import io.culver.mime.text.MailText;
 import io.culver.mime.text.SparseMessage;
 import io.culver.mime.text.TextExtractor;
@@ -32,6 +34,7 @@ import java.io.ByteArrayOutputStream;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +42,7 @@ import java.util.SequencedMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
@@ -283,7 +287,8 @@ public final class TextScan {
             MessageMeta meta = isListed ? stored.decodeListed() : stored.decode();
             visitor.visit(
                     email,
-                    TextExtractor.extract(email, meta, read(email, meta), List.of(), 0),
+                    TextExtractor.extract(
+                            email, meta, read(email, meta), longHtml(email, meta), List.of(), 0),
                     !AttachedDocuments.of(meta.structure()).isEmpty());
         }
 
@@ -295,10 +300,7 @@ public final class TextScan {
                     isHeader
                             ? List.of(TextSpans.header(meta.structure()))
                             : TextSpans.of(meta.structure());
-            octetsLeft -= spans.stream().mapToLong(Span::length).sum();
-            if (octetsLeft < 0) {
-                throw MailboxLimit.SCAN_OCTETS.refusal();
-            }
+            spans.forEach(this::spend);
             // The first reader fetches several messages at once, of which another may be damaged.
             Optional<List<SparseMessage.Piece>> pieces =
                     pieces(reader, email, meta, spans)
@@ -309,24 +311,51 @@ public final class TextScan {
             return new SparseMessage(pieces.orElseGet(() -> SparseMessage.keptHeader(meta)));
         }
 
+        private void spend(Span span) {
+            octetsLeft -= span.length();
+            if (octetsLeft < 0) {
+                throw MailboxLimit.SCAN_OCTETS.refusal();
+            }
+        }
+
+        private List<String> longHtml(EmailId email, MessageMeta meta) {
+            Function<Span, Octets> read =
+                    span -> {
+                        spend(span);
+                        return octetsOf(new BlobReader(octets, account), email, meta, span);
+                    };
+            try {
+                return isHeader
+                        ? List.of()
+                        : LongHtml.texts(meta.structure(), read, TextUse.SEARCH);
+            } catch (MailException failure) {
+                failure.rethrowUnless(MailError.CORRUPTION);
+                damages.report(account, email);
+                return List.of();
+            }
+        }
+
         /** Absent if stored octets are damaged. */
         private static Optional<List<SparseMessage.Piece>> pieces(
                 BlobReader reader, EmailId email, MessageMeta meta, List<Span> spans) {
             try {
-                return Optional.of(
-                        spans.stream().map(it -> piece(reader, email, meta, it)).toList());
+                List<SparseMessage.Piece> pieces = new ArrayList<>();
+                for (Span span : spans) {
+                    pieces.add(SparseMessage.Piece.of(span, octetsOf(reader, email, meta, span)));
+                }
+                return Optional.of(pieces);
             } catch (MailException failure) {
                 failure.rethrowUnless(MailError.CORRUPTION);
                 return Optional.empty();
             }
         }
 
-        private static SparseMessage.Piece piece(
+        private static Octets octetsOf(
                 BlobReader reader, EmailId email, MessageMeta meta, Span span) {
             var octets = new ByteArrayOutputStream();
             reader.read(
                     email, Blob.of(meta), span, (piece, _) -> octets.writeBytes(piece.toArray()));
-            return SparseMessage.Piece.of(span, Octets.wrap(octets.toByteArray()));
+            return Octets.wrap(octets.toByteArray());
         }
     }
 }

@@ -49,7 +49,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Messages    | any     | frontend-imap search | Describe Read
             culver.mailbox.v1.Changes     | primary | frontend-imap | Since News Vanished
             culver.mailbox.v1.Changes     | any     | frontend-imap | Watch
-            culver.mailbox.v1.Changes     | any     | search        | Contents Losses KeptContents
+            culver.mailbox.v1.Changes     | any     | search        | Contents Losses KeptContents LargeContents
             culver.mailbox.v1.Changes     | any     | mailbox       | Announce
             culver.mailbox.v1.Indexes     | any     | search        | Find Plan Write Install Read Drop
             culver.search.v1.Search       | any     | mailbox       | Query QueryCopy Advance Identify Purge

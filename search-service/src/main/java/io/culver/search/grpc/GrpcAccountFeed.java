@@ -24,6 +24,7 @@ import io.culver.proto.mailbox.v1.ContentsResponse;
 import io.culver.proto.mailbox.v1.DescribeRequest;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.KeptContentsRequest;
+import io.culver.proto.mailbox.v1.LargeContentsRequest;
 import io.culver.proto.mailbox.v1.LossesRequest;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.ReadRequest;
@@ -96,6 +97,18 @@ public final class GrpcAccountFeed implements AccountFeed {
         var changes = ChangesGrpc.newBlockingV2Stub(mailbox.of(account));
         var kept = new Added();
         takeAll(bounded(changes).keptContents(request.build()), kept::take);
+        return kept.emails;
+    }
+
+    @Override
+    public Roaring64NavigableMap keptLarger(AccountId account, long octets) {
+        var request =
+                LargeContentsRequest.newBuilder()
+                        .setAccountId(IdCodec.encode(account))
+                        .setAboveOctets(octets);
+        var changes = ChangesGrpc.newBlockingV2Stub(mailbox.of(account));
+        var kept = new Added();
+        takeAll(bounded(changes).largeContents(request.build()), kept::take);
         return kept.emails;
     }
 

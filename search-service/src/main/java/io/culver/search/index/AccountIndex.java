@@ -57,6 +57,7 @@ public final class AccountIndex implements Closeable {
     private final SharedMerges.Scheduler merges;
     private final SnapshotDeletionPolicy commits;
     private final CommitStamp opened;
+    private final Review review;
     private final int commitEvery;
     private volatile ModSeq indexedSeq;
     private volatile Optional<EntryId> newest;
@@ -90,7 +91,8 @@ public final class AccountIndex implements Closeable {
         this.merges = merges;
         DirectoryReader reader = DirectoryReader.open(writer);
         this.segments = reader.leaves().size();
-        this.mayBeOutdated = hasOutdated(reader);
+        this.mayBeOutdated = hasOutdated(reader, opened.isReviewed());
+        this.review = new Review(opened.isReviewed() || !mayBeOutdated);
         this.readers = new ReaderManager(reader);
         this.opened = opened;
         this.commitEvery = commitEvery;
@@ -100,9 +102,10 @@ public final class AccountIndex implements Closeable {
         this.format = opened.format();
     }
 
-    private static boolean hasOutdated(DirectoryReader reader) throws IOException {
+    private static boolean hasOutdated(DirectoryReader reader, boolean isReviewed)
+            throws IOException {
         try {
-            return !OutdatedMail.in(reader).isEmpty();
+            return OutdatedMail.mayBeIn(reader, isReviewed);
         } catch (IOException | RuntimeException e) {
             reader.close();
             throw e;
@@ -218,8 +221,10 @@ public final class AccountIndex implements Closeable {
      */
     public void add(Collection<PreparedMail> mails) throws IOException {
         for (PreparedMail mail : mails) {
-            if (mail.document().getField(IndexFields.UNLISTED) != null) {
-                allowUnlisted();
+            if (mail.isRespelled()) {
+                raiseFormat(IndexFields.FORMAT_WITH_SPELLINGS);
+            } else if (mail.document().getField(IndexFields.UNLISTED) != null) {
+                raiseFormat(IndexFields.FORMAT_WITH_UNLISTED);
             }
             writer.updateDocument(
                     new Term(IndexFields.ID, IndexFields.id(mail.email().value())),
@@ -238,8 +243,12 @@ public final class AccountIndex implements Closeable {
     }
 
     /** Waits for a running commit, which has the other format. */
-    private synchronized void allowUnlisted() {
-        format = IndexFields.FORMAT_WITH_UNLISTED;
+    private synchronized void raiseFormat(String needed) {
+        format = Integer.parseInt(needed) > Integer.parseInt(format) ? needed : format;
+    }
+
+    public Review review() {
+        return review;
     }
 
     /** Whether {@link #outdated} may find messages. */
@@ -253,8 +262,8 @@ public final class AccountIndex implements Closeable {
      */
     public Roaring64NavigableMap outdated() throws IOException {
         mayBeOutdated = false; // first, as another thread may be adding one
-        Roaring64NavigableMap outdated = read(OutdatedMail::in);
-        if (!outdated.isEmpty()) {
+        Roaring64NavigableMap outdated = read(review::outdated);
+        if (!outdated.isEmpty() || !review.isOver()) {
             mayBeOutdated = true;
         }
         return outdated;
@@ -355,7 +364,8 @@ public final class AccountIndex implements Closeable {
 
     public synchronized void commit() throws IOException {
         uncommitted.set(0);
-        writer.setLiveCommitData(opened.at(format, indexedSeq, newest, purged).toUserData());
+        writer.setLiveCommitData(
+                opened.at(format, indexedSeq, newest, purged, review.isOver()).toUserData());
         writer.commit();
         buffered = 0;
     }

@@ -15,13 +15,17 @@ import java.util.Optional;
  * @param indexedSeq the last change that the index contains, with all before it
  * @param newest the newest log entry whose messages the index may contain; absent if unknown
  * @param purged the account's last loss of mail whose text the files no longer have
+ * @param isReviewed whether no message that 0.6 has indexed is outdated; a commit of 0.6 removes
+ *     this
  */
 public record CommitStamp(
         AccountId account,
         String format,
         ModSeq indexedSeq,
         Optional<EntryId> newest,
-        ModSeq purged) {
+        ModSeq purged,
+        boolean isReviewed) {
+    private static final String REVIEWED = "reviewed";
     private static final String FORMAT = "format";
     private static final String ACCOUNT = "account";
     private static final String INDEXED_SEQ = "indexed_seq";
@@ -32,20 +36,26 @@ public record CommitStamp(
     /** The stamp of an empty index. */
     static CommitStamp empty(AccountId account) {
         return new CommitStamp(
-                account, IndexFields.FORMAT, ModSeq.ZERO, Optional.empty(), ModSeq.ZERO);
+                account, IndexFields.FORMAT, ModSeq.ZERO, Optional.empty(), ModSeq.ZERO, false);
     }
 
     boolean isEmpty() {
         return indexedSeq.equals(ModSeq.ZERO);
     }
 
-    CommitStamp at(String newFormat, ModSeq seq, Optional<EntryId> newestEntry, ModSeq lost) {
-        return new CommitStamp(account, newFormat, seq, newestEntry, lost);
+    CommitStamp at(
+            String newFormat,
+            ModSeq seq,
+            Optional<EntryId> newestEntry,
+            ModSeq lost,
+            boolean reviewed) {
+        return new CommitStamp(account, newFormat, seq, newestEntry, lost, reviewed);
     }
 
     Iterable<Map.Entry<String, String>> toUserData() {
         Map<String, String> userData = new HashMap<>();
         userData.put(FORMAT, format);
+        userData.put(REVIEWED, Boolean.toString(isReviewed));
         userData.put(ACCOUNT, account.toString());
         userData.put(INDEXED_SEQ, Long.toString(indexedSeq.value()));
         userData.put(PURGED_SEQ, Long.toString(purged.value()));
@@ -69,7 +79,8 @@ public record CommitStamp(
                             format(userData),
                             seq(userData, INDEXED_SEQ),
                             newest(userData),
-                            purged(userData)));
+                            purged(userData),
+                            isReviewed(userData)));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
@@ -77,6 +88,10 @@ public record CommitStamp(
 
     static String format(Map<String, String> userData) {
         return userData.getOrDefault(FORMAT, "");
+    }
+
+    static boolean isReviewed(Map<String, String> userData) {
+        return Boolean.parseBoolean(userData.get(REVIEWED));
     }
 
     /** Zero after a commit of version 0.4 or earlier. */

@@ -42,7 +42,7 @@ public final class IndexComparison {
             compareTerms(field);
         }
         compareTexts();
-        differing.andNot(OutdatedMail.in(index));
+        differing.andNot(OutdatedMail.in(index, OutdatedMail.withOtherSpellings(index)::contains));
     }
 
     /** Compares two indexes of the same account. */

@@ -150,7 +150,8 @@ final class IndexDirectory implements Closeable {
     /** Whether the last commit has outdated messages, without verifying the files. */
     boolean isOutdated() throws IOException {
         try (DirectoryReader reader = DirectoryReader.open(files)) {
-            return !OutdatedMail.in(reader).isEmpty();
+            return OutdatedMail.mayBeIn(
+                    reader, CommitStamp.isReviewed(reader.getIndexCommit().getUserData()));
         }
     }
 

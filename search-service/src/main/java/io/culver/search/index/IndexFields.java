@@ -23,10 +23,22 @@ public final class IndexFields {
     static final String FORMAT_WITH_UNLISTED = "9";
 
     /**
+     * The format of an index that has messages whose text {@link Spellings} has changed, and maybe
+     * some with {@link #UNLISTED}. Version 0.6 would miss text in them.
+     */
+    static final String FORMAT_WITH_SPELLINGS = "10";
+
+    /**
      * Increase this when a change to decoding or case folding alters the indexed text. Messages
      * indexed by an earlier version stay searchable while they are indexed again.
      */
-    static final long DECODER_VERSION = 2;
+    static final long DECODER_VERSION = 3;
+
+    /**
+     * That of version 0.6. Most of its messages need not be indexed again: see {@link
+     * OutdatedMail}.
+     */
+    static final long DECODER_BEFORE_SPELLINGS = 2;
 
     /** Doc values: the {@link #DECODER_VERSION} that indexed the message; absent means 0. */
     static final String DECODER = "decoder";
@@ -93,7 +105,7 @@ public final class IndexFields {
 
     /** Whether this version reads indexes of a format. */
     public static boolean isReadable(String format) {
-        return format.equals(FORMAT) || format.equals(FORMAT_WITH_UNLISTED);
+        return List.of(FORMAT, FORMAT_WITH_UNLISTED, FORMAT_WITH_SPELLINGS).contains(format);
     }
 
     /** The field with the words of a header field. Absent if its words are not indexed. */

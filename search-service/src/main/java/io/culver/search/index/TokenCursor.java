@@ -1,5 +1,6 @@
 package io.culver.search.index;
 
+import io.culver.mime.Spellings;
 import io.culver.search.index.Token.Kind;
 
 /** Visits the {@link Token}s of a case-folded text without creating them: it may have millions. */
@@ -53,7 +54,7 @@ final class TokenCursor {
             boolean isWord = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
             return isWord || (c >= 'A' && c <= 'Z') ? Kind.WORD : Kind.OTHER;
         }
-        return !isUnspaced(c) && (Character.isLetterOrDigit(c) || isMark(c))
+        return !Spellings.isUnspaced(c) && (Character.isLetterOrDigit(c) || isMark(c))
                 ? Kind.WORD
                 : Kind.OTHER;
     }
@@ -63,15 +64,5 @@ final class TokenCursor {
         return type == Character.NON_SPACING_MARK
                 || type == Character.COMBINING_SPACING_MARK
                 || type == Character.ENCLOSING_MARK;
-    }
-
-    /** Whether a character's script has no spaces between words; by Unicode blocks. */
-    private static boolean isUnspaced(int c) {
-        return c >= 0x0E00
-                && (c <= 0x109F // Thai, Lao, Tibetan, Burmese
-                        || (c >= 0x1780 && c <= 0x17FF) // Khmer
-                        || (c >= 0x2E80 && c <= 0xA4CF) // Chinese, Japanese, Yi
-                        || (c >= 0xF900 && c <= 0xFAFF)
-                        || (c >= 0x20000 && c <= 0x3FFFF));
     }
 }

@@ -7,6 +7,7 @@ import io.culver.model.EntryId;
 import io.culver.model.MessageMeta;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import io.culver.model.Span;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,9 @@ public interface AccountFeed {
 
     /** Returns the messages that are in a mailbox, or can be restored. */
     Roaring64NavigableMap kept(AccountId account);
+
+    /** The same for those with more than so many octets. Fails at a mailbox node before 0.7. */
+    Roaring64NavigableMap keptLarger(AccountId account, long octets);
 
     /** Returns all messages of an account. */
     default Roaring64NavigableMap all(AccountId account) {
@@ -55,6 +59,11 @@ public interface AccountFeed {
      * @throws io.culver.model.MailException NO_SUCH_MESSAGE if one of the messages was deleted
      */
     List<Octets> read(AccountId account, List<ContentRange> ranges);
+
+    /** The same for one range. */
+    default Octets read(AccountId account, EmailId email, Span span) {
+        return read(account, List.of(new ContentRange(email, span))).getFirst();
+    }
 
     /**
      * Messages that an account got.

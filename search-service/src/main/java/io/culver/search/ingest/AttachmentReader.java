@@ -3,6 +3,7 @@ package io.culver.search.ingest;
 import io.culver.mime.MessageText;
 import io.culver.mime.TransferEncoding;
 import io.culver.mime.text.AttachedDocuments;
+import io.culver.mime.text.PieceStream;
 import io.culver.model.AccountId;
 import io.culver.model.BodyFields;
 import io.culver.model.BodyPart;
@@ -135,7 +136,12 @@ final class AttachmentReader {
             return new Document(
                     sha256 + ":" + leaf.body().offset(),
                     head(leaf.fields()),
-                    () -> encoding.decode(new StoredOctets(feed, account, email, leaf.body())),
+                    () ->
+                            encoding.decode(
+                                    new PieceStream(
+                                            leaf.body(),
+                                            SearchLimits.ATTACHMENT_PIECE.octets(),
+                                            it -> feed.read(account, email, it))),
                     SearchLimits.ATTACHMENT_TIME,
                     time -> used = used.plus(time));
         }

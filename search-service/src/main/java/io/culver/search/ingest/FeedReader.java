@@ -1,5 +1,7 @@
 package io.culver.search.ingest;
 
+import io.culver.mime.TextUse;
+import io.culver.mime.text.LongHtml;
 import io.culver.mime.text.MailText;
 import io.culver.mime.text.SparseMessage;
 import io.culver.mime.text.TextExtractor;
@@ -14,12 +16,16 @@ import io.culver.model.Octets;
 import io.culver.model.Span;
 import io.culver.search.limits.SearchLimits;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads messages from an account's feed, in batches that fit the heap. A damaged message has only
@@ -94,7 +100,7 @@ final class FeedReader {
         for (StoredMail mail : read(batch)) {
             Optional<StoredMail> whole = withAttachments(mail);
             whole.ifPresent(ready::add);
-            chars += whole.map(it -> it.attached().chars()).orElse(0);
+            chars += whole.map(StoredMail::chars).orElse(0);
             if (chars > SearchLimits.BATCH_CHARS) {
                 if (!batches.test(List.copyOf(ready))) {
                     return false;
@@ -112,12 +118,30 @@ final class FeedReader {
             return Optional.of(mail); // it is damaged
         }
         try {
-            return mail.meta.map(meta -> mail.with(attachments.read(mail.email, meta)));
+            return mail.meta.map(meta ->
+                    mail.with(longHtml(mail.email, meta), attachments.read(mail.email, meta)));
         } catch (MailException e) {
             return isDeleted(e)
                     ? Optional.empty()
-                    : Optional.of(mail.with(attachments.damaged(mail.email)));
+                    : Optional.of(mail.with(List.of(), attachments.damaged(mail.email)));
         }
+    }
+
+    private List<String> longHtml(EmailId email, MessageMeta meta) {
+        return LongHtml.texts(
+                meta.structure(), it -> feed.read(account, email, it), TextUse.SEARCH);
+    }
+
+    /**
+     * Those of the messages whose text may exceed a budget. One that cannot be described is among
+     * them.
+     */
+    Set<EmailId> mayExceedBudget(List<EmailId> emails) {
+        List<StoredMail> damaged = new ArrayList<>();
+        Map<EmailId, MessageMeta> known = new HashMap<>(describe(emails, damaged));
+        known.values().removeIf(it -> !TextSpans.mayExceedBudget(it.structure()));
+        return Stream.concat(known.keySet().stream(), damaged.stream().map(StoredMail::email))
+                .collect(Collectors.toSet());
     }
 
     /** If a message is damaged or was deleted meanwhile, all are read one by one. */
@@ -193,9 +217,23 @@ final class FeedReader {
             EmailId email,
             Optional<MessageMeta> meta,
             List<SparseMessage.Piece> pieces,
+            List<String> longHtml,
             AttachmentReader.Texts attached) {
-        StoredMail with(AttachmentReader.Texts attached) {
-            return new StoredMail(email, meta, pieces, attached);
+        StoredMail(
+                EmailId email,
+                Optional<MessageMeta> meta,
+                List<SparseMessage.Piece> pieces,
+                AttachmentReader.Texts attached) {
+            this(email, meta, pieces, List.of(), attached);
+        }
+
+        StoredMail with(List<String> longHtml, AttachmentReader.Texts attached) {
+            return new StoredMail(email, meta, pieces, longHtml, attached);
+        }
+
+        /** Of the texts that are decoded already. */
+        int chars() {
+            return attached.chars() + longHtml.stream().mapToInt(String::length).sum();
         }
 
         MailText text() {
@@ -205,6 +243,7 @@ final class FeedReader {
                                     email,
                                     it,
                                     new SparseMessage(pieces),
+                                    longHtml,
                                     attached.texts(),
                                     skipped))
                     .orElseGet(() -> new MailText(email, List.of(), List.of(), List.of(), skipped));

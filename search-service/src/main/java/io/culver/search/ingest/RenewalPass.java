@@ -1,9 +1,12 @@
 package io.culver.search.ingest;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.culver.mime.MimeLimits;
 import io.culver.mime.text.MailText;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.search.extract.Document;
 import io.culver.search.extract.DocumentReader;
 import io.culver.search.extract.wire.DocumentText;
@@ -12,6 +15,7 @@ import io.culver.search.index.AccountIndex;
 import io.culver.search.index.LuceneThreads;
 import io.culver.search.index.OpenIndexes;
 import io.culver.search.index.PreparedMail;
+import io.culver.search.index.Review;
 import io.culver.search.index.SkippedDocuments;
 import io.culver.search.limits.SearchLimits;
 import java.io.IOException;
@@ -23,7 +27,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Gatherers;
 import org.roaringbitmap.longlong.LongIterator;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
  * One pass over the outdated messages of an account, in steps. It begins with the newest, which
@@ -34,6 +40,7 @@ public final class RenewalPass {
     private final OpenIndexes indexes;
     private final LuceneThreads threads;
     private final DocumentReader documents;
+    private final AccountFeed feed;
     private final FeedReader contents;
 
     /** The last email id that the pass has visited. */
@@ -51,6 +58,7 @@ public final class RenewalPass {
             DocumentReader documents,
             AttachmentMetrics metrics) {
         this.account = account;
+        this.feed = feed;
         this.indexes = indexes;
         this.threads = threads;
         this.documents = documents;
@@ -93,7 +101,11 @@ public final class RenewalPass {
 
     private boolean step(OpenIndexes.Lease lease, RenewalBudget budget) {
         AccountIndex index = lease.index();
-        List<EmailId> next = next(run(index::outdated).getReverseLongIterator());
+        Roaring64NavigableMap outdated = run(index::outdated);
+        if (index.review().lacksLarge() && isComplete && addLarge(index.review())) {
+            outdated = run(index::outdated);
+        }
+        List<EmailId> next = next(outdated.getReverseLongIterator());
         for (int from = 0; from < next.size() && !lease.isDiscarded(); ) {
             int end = Math.min(from + SearchLimits.BATCH_MESSAGES, next.size());
             renew(next.subList(from, end).reversed(), index, budget);
@@ -104,6 +116,28 @@ public final class RenewalPass {
             }
         }
         return !next.isEmpty();
+    }
+
+    /**
+     * Returns false if the mailbox node cannot name them yet. The other messages need not wait for
+     * that.
+     */
+    private boolean addLarge(Review review) {
+        try {
+            List<EmailId> chosen = new ArrayList<>();
+            feed.keptLarger(account, MimeLimits.WITHIN_BUDGET_OCTETS).stream()
+                    .mapToObj(EmailId::new)
+                    .gather(Gatherers.windowFixed(SearchLimits.BATCH_MESSAGES))
+                    .forEach(it -> chosen.addAll(contents.mayExceedBudget(it)));
+            review.addLarge(chosen);
+            return true;
+        } catch (MailException failure) {
+            if (failure.error() == MailError.NO_SUCH_ACCOUNT) {
+                throw failure;
+            }
+            isComplete = false;
+            return false;
+        }
     }
 
     private List<EmailId> next(LongIterator descending) {

@@ -2,6 +2,7 @@ package io.culver.search.query;
 
 import io.culver.mime.CaseFolding;
 import io.culver.mime.LinkTokens;
+import io.culver.mime.Spellings;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.SearchCriteria;
@@ -10,6 +11,8 @@ import io.culver.search.limits.SearchLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.lucene.index.QueryTimeout;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.search.BooleanClause.Occur;
@@ -48,7 +51,8 @@ public final class CriteriaQueries {
             case SearchCriteria.Body(var text) -> exact(text, this::body);
             case SearchCriteria.Text(var text) -> exact(text, this::text);
             case SearchCriteria.Fuzzy(var wanted, var isIsolated) ->
-                    FuzzyQueries.of(wanted, isIsolated, folded(wanted.text()), of(wanted), timeout);
+                    FuzzyQueries.of(
+                            wanted, isIsolated, fuzzyForms(wanted.text()), of(wanted), timeout);
             // The mailbox service evaluates these, and combines them with our results.
             case SearchCriteria.Casemap _,
                     SearchCriteria.All _,
@@ -73,18 +77,33 @@ public final class CriteriaQueries {
 
     /** Also finds the text in messages that an earlier version indexed, as that one found it. */
     private static Query exact(String text, Function<String, Query> query) {
+        List<Query> forms =
+                Stream.of(folded(text), CaseFolding.foldCase(text), CaseFolding.foldAsEarlier(text))
+                        .distinct()
+                        .map(query)
+                        .toList();
+        return forms.size() == 1 ? forms.getFirst() : anyOf(forms);
+    }
+
+    /**
+     * The words of a text: as they are indexed, with the spaces that it has, and as 0.6 has indexed
+     * them.
+     */
+    private static List<String> fuzzyForms(String text) {
         String folded = folded(text);
-        String earlier = CaseFolding.foldAsEarlier(text);
-        return earlier.equals(folded)
-                ? query.apply(folded)
-                : anyOf(List.of(query.apply(folded), query.apply(earlier)));
+        String earlier = CaseFolding.foldCase(text);
+        String spaced =
+                Stream.of(earlier.split(" ", -1))
+                        .map(Spellings::fold)
+                        .collect(Collectors.joining(" "));
+        return Stream.of(folded, spaced, earlier).distinct().toList();
     }
 
     private static String folded(String text) {
         if (text.length() > SearchLimits.CRITERION_CHARS) {
             throw SearchLimits.Exceeded.CRITERION_CHARS.refusal();
         }
-        return CaseFolding.fold(text);
+        return CaseFolding.foldWanted(text);
     }
 
     private Query header(String name, String text) {

@@ -13,6 +13,7 @@ import org.apache.lucene.index.QueryTimeout;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.ConstantScoreQuery;
+import org.apache.lucene.search.DisjunctionMaxQuery;
 import org.apache.lucene.search.Query;
 
 /**
@@ -29,18 +30,19 @@ final class FuzzyQueries {
     /**
      * Creates the query for a fuzzy key.
      *
-     * @param text case-folded
+     * @param texts the folded forms of its text, of which any may match
      * @param exact the exact query for the same key
      */
     static Query of(
             SearchCriteria.OfText criteria,
             boolean isIsolated,
-            String text,
+            List<String> texts,
             Query exact,
             QueryTimeout timeout) {
         Map<String, Float> fields = fields(criteria);
-        List<Query> words = new ArrayList<>();
-        if (!fields.isEmpty()) {
+        List<Query> forms = new ArrayList<>();
+        for (String text : fields.isEmpty() ? List.<String>of() : texts) {
+            List<Query> words = new ArrayList<>();
             TextTerms.eachFuzzyTerm(
                     text,
                     term -> {
@@ -48,11 +50,16 @@ final class FuzzyQueries {
                             words.add(new WordQuery(term, fields, isIsolated, timeout));
                         }
                     });
+            if (!words.isEmpty()) {
+                forms.add(most(words));
+            }
         }
         var query = new BooleanQuery.Builder();
         query.add(new ConstantScoreQuery(exact), Occur.SHOULD);
-        if (!words.isEmpty()) {
-            query.add(most(words), Occur.SHOULD);
+        if (!forms.isEmpty()) {
+            query.add(
+                    forms.size() == 1 ? forms.getFirst() : new DisjunctionMaxQuery(forms, 0),
+                    Occur.SHOULD);
         }
         return query.build();
     }

@@ -16,7 +16,9 @@ import io.culver.search.extract.Document;
 import io.culver.search.extract.wire.DocumentText;
 import io.culver.search.extract.wire.SkipReason;
 import io.culver.search.index.Cancellation;
+import io.culver.search.index.CommitStamp;
 import io.culver.search.index.IndexFields;
+import io.culver.search.index.IndexOf06;
 import io.culver.search.index.IndexSettings;
 import io.culver.search.index.LuceneThreads;
 import io.culver.search.index.OpenIndexes;
@@ -25,13 +27,17 @@ import io.culver.search.limits.SearchLimits;
 import io.culver.search.query.FindMessages;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
@@ -43,6 +49,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.StringField;
 import org.junit.jupiter.api.AfterEach;
@@ -150,6 +157,71 @@ class IndexRenewalTest {
 
         assertEquals(List.of(1L, 2L), body("harbour"));
         assertEquals(List.of(1L, 2L), find(new SearchCriteria.Header("Subject", "می\u200Cرود")));
+    }
+
+    @Test
+    void ofTheMessagesOf06OnlyThoseWithOtherSpellingsOrTooMuchTextAreReadAgain()
+            throws IOException {
+        String picture = "<img src=data:," + "A".repeat(5 << 20) + ">";
+        indexAs06("harbour", "café “naïve” Straße", "τιμολόγιο", "請求 書", "فات\u0640ورة");
+        seq = feed.append(ANNE, "Content-Type: text/html\r\n\r\n" + picture + "jammed");
+        seq = feed.append(ANNE, "Content-Type: image/png\r\n\r\n" + picture);
+        indexAs06(Map.of(6, "", 7, ""));
+
+        feed.setStuckAfter(0);
+        messages = new FindMessages(indexes, threads, recent, follower, (_, _) -> true);
+        follower.start(ANNE).join();
+        eventually(feed::isStuck);
+        assertEquals(
+                List.of(List.of(3L), List.of(4L), List.of(5L)),
+                Stream.of("τιμολόγιο", "求 書", "ت\u0640و").map(this::body).toList());
+        feed.setStuck(false);
+
+        eventually(() -> renewed.get() == 4);
+        assertEquals(
+                List.of(List.of(3L), List.of(4L), List.of(5L), List.of(6L)),
+                Stream.of("ΤΙΜΟΛΟΓΙΟ", "請求書", "فاتورة", "jammed").map(this::body).toList());
+        stop();
+        start();
+        assertFalse(indexes.isOutdatedOnDisk(ANNE, Instant.MIN));
+        assertEquals(
+                "10", indexes.lastCommit(ANNE).orElseThrow().format(), "which 0.6 does not read");
+    }
+
+    @Test
+    void anIndexOf06WithEnglishMailIsNeitherReadNorWritten() throws IOException {
+        indexAs06("harbour", "“ships” — café");
+        Optional<CommitStamp> before = indexes.lastCommit(ANNE);
+        feed.setStuckAfter(0);
+
+        follower.start(ANNE).join();
+        assertTrue(renewal.start(ANNE).join());
+        assertFalse(indexes.isOutdated(ANNE) || feed.isStuck());
+        stop();
+        start();
+        assertEquals(before, indexes.lastCommit(ANNE));
+        assertEquals("8", before.orElseThrow().format());
+    }
+
+    private void indexAs06(String... bodies) throws IOException {
+        Map<Integer, String> texts = new HashMap<>();
+        for (String body : bodies) {
+            String encoded =
+                    Base64.getEncoder().encodeToString(body.getBytes(StandardCharsets.UTF_8));
+            seq = feed.append(ANNE, "Content-Transfer-Encoding: base64\r\n\r\n" + encoded);
+            texts.put(texts.size() + 1, body);
+        }
+        indexAs06(texts);
+    }
+
+    private void indexAs06(Map<Integer, String> texts) throws IOException {
+        stop();
+        IndexOf06.add(
+                directory,
+                ANNE,
+                texts,
+                feed.since(ANNE, seq, Optional.empty()).orElseThrow().newest().orElseThrow());
+        start();
     }
 
     @Test

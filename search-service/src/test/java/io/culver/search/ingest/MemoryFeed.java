@@ -83,6 +83,15 @@ public final class MemoryFeed implements AccountFeed {
         return kept;
     }
 
+    @Override
+    public synchronized Roaring64NavigableMap keptLarger(AccountId account, long octets) {
+        var kept = new Roaring64NavigableMap();
+        account(account).contents.entrySet().stream()
+                .filter(it -> it.getValue().length > octets)
+                .forEach(it -> kept.addLong(it.getKey()));
+        return kept;
+    }
+
     /** Trims the log, so that only the current messages can be listed. */
     public synchronized void trim(AccountId account) {
         account(account).floor = account(account).head;

@@ -78,7 +78,10 @@ class ShownTextTest {
                 isEvidence,
                 FoldedMail.of(
                                 TextExtractor.asEvidence(
-                                        new EmailId(1), meta(mail), new ByteArrayInputStream(mail)))
+                                        new EmailId(1),
+                                        meta(mail),
+                                        new ByteArrayInputStream(mail),
+                                        List.of()))
                         .contains(wanted));
         try (var account = new OneAccount(directory)) {
             account.add(searched);

@@ -3,6 +3,8 @@ package io.culver.node.feature.hold.evidence;
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.ingest.BlobReader;
+import io.culver.mime.TextUse;
+import io.culver.mime.text.LongHtml;
 import io.culver.mime.text.MailText;
 import io.culver.mime.text.SparseMessage;
 import io.culver.mime.text.TextExtractor;
@@ -26,22 +28,29 @@ record StoredMessage(EmailId email, MessageMeta meta, BlobReader reader) {
         return extract(
                 meta.header().isPresent()
                         ? SparseMessage.keptHeader(meta)
-                        : List.of(piece(TextSpans.header(meta.structure()))));
+                        : List.of(piece(TextSpans.header(meta.structure()))),
+                List.of());
     }
 
     /** All that SEARCH TEXT covers without the search service. */
     MailText text() {
-        return extract(TextSpans.of(meta.structure()).stream().map(this::piece).toList());
+        return extract(
+                TextSpans.of(meta.structure()).stream().map(this::piece).toList(),
+                LongHtml.texts(meta.structure(), this::octets, TextUse.EVIDENCE));
     }
 
-    private MailText extract(List<SparseMessage.Piece> pieces) {
-        return TextExtractor.asEvidence(email, meta, new SparseMessage(pieces));
+    private MailText extract(List<SparseMessage.Piece> pieces, List<String> longHtml) {
+        return TextExtractor.asEvidence(email, meta, new SparseMessage(pieces), longHtml);
     }
 
     private SparseMessage.Piece piece(Span span) {
+        return SparseMessage.Piece.of(span, octets(span));
+    }
+
+    private Octets octets(Span span) {
         var octets = new ByteArrayOutputStream();
         reader.read(email, Blob.of(meta), span, (it, _) -> octets.writeBytes(it.toArray()));
-        return SparseMessage.Piece.of(span, Octets.wrap(octets.toByteArray()));
+        return Octets.wrap(octets.toByteArray());
     }
 
     /**

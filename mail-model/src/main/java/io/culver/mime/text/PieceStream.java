@@ -1,28 +1,22 @@
-package io.culver.search.ingest;
+package io.culver.mime.text;
 
-import io.culver.model.AccountId;
-import io.culver.model.ContentRange;
-import io.culver.model.EmailId;
 import io.culver.model.Octets;
 import io.culver.model.Span;
-import io.culver.search.limits.SearchLimits;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.List;
+import java.util.function.Function;
 
 /** A range of a stored message as a stream, which is read piece by piece. */
-final class StoredOctets extends InputStream {
-    private final AccountFeed feed;
-    private final AccountId account;
-    private final EmailId email;
+public final class PieceStream extends InputStream {
+    private final long pieceOctets;
+    private final Function<Span, Octets> pieces;
     private final long end;
     private long position;
     private ByteBuffer piece = ByteBuffer.allocate(0);
 
-    StoredOctets(AccountFeed feed, AccountId account, EmailId email, Span span) {
-        this.feed = feed;
-        this.account = account;
-        this.email = email;
+    public PieceStream(Span span, long pieceOctets, Function<Span, Octets> pieces) {
+        this.pieceOctets = pieceOctets;
+        this.pieces = pieces;
         this.position = span.offset();
         this.end = span.end();
     }
@@ -47,9 +41,8 @@ final class StoredOctets extends InputStream {
 
     private boolean hasMore() {
         if (!piece.hasRemaining() && position < end) {
-            long length = Math.min(end - position, SearchLimits.ATTACHMENT_PIECE.octets());
-            var range = new ContentRange(email, new Span(position, length));
-            Octets read = feed.read(account, List.of(range)).getFirst();
+            long length = Math.min(end - position, pieceOctets);
+            Octets read = pieces.apply(new Span(position, length));
             position = read.size() < length ? end : position + length;
             piece = read.asReadOnlyBuffer();
         }
