@@ -86,6 +86,7 @@ class Cassandra:
                 {"name": "SEED", "value": seed},
                 {"name": "JVM_EXTRA_OPTS", "value": options + " -Dcassandra.superuser_setup_delay_ms=0 -Xmx1g"},
             ],
+            "resources": {"requests": {"cpu": "400m"}},
             "readinessProbe": {"tcpSocket": {"port": 9042}, "periodSeconds": 2},
             "volumeMounts": [{"name": it["name"], "mountPath": path} for path, it in volumes.items()],
         }

@@ -181,9 +181,9 @@ def autoscale(release: Release, network: str) -> None:
     load.verify()
 
 
-def production(image: str, tools: str, address: str, directory: Path) -> None:
+def production(image: str, tools: str, network: str, address: str, directory: Path) -> None:
     """Leaves the namespaces culver and cassandra, and the files of the operator in the directory."""
-    storage, network = directory / "backup", address + "/32"
+    storage = directory / "backup"
     storage.mkdir(parents=True)
     os.chdir(directory)
     write_backup_volume(storage)
