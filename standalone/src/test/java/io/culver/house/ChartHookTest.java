@@ -72,7 +72,8 @@ class ChartHookTest {
     private String check(int exit, JsonNode pod, JsonNode container)
             throws IOException, InterruptedException {
         String role = container.path("name").asString();
-        Path root = Files.createDirectories(folder.resolve(role).resolve("tmp")).getParent();
+        Path root = folder.resolve(role);
+        Files.createDirectories(root.resolve("tmp"));
         for (JsonNode mount : container.path("volumeMounts")) {
             JsonNode volume =
                     pod.path("volumes")
