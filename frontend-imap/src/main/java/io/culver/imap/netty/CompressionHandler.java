@@ -88,7 +88,11 @@ final class CompressionHandler extends ChannelDuplexHandler {
             inflate(context);
         }
         if (!isEnd) {
+            boolean hadRoom = decoder.hasRoom();
             super.userEventTriggered(context, event);
+            if (!hadRoom && decoder.hasRoom() && inflation.canRead(received)) {
+                continueLater(context); // the decoder has only now found that it may go on
+            }
         }
         if (isInputShutdown && !inflation.canRead(received)) {
             isInputShutdown = false;
