@@ -32,7 +32,8 @@ public final class IndexComparison {
     private final Roaring64NavigableMap both;
     private final Roaring64NavigableMap differing = new Roaring64NavigableMap();
 
-    private IndexComparison(DirectoryReader index, DirectoryReader fresh) throws IOException {
+    private IndexComparison(DirectoryReader index, DirectoryReader fresh, Review review)
+            throws IOException {
         this.index = new Side(index);
         this.fresh = new Side(fresh);
         this.both = minus(this.index.emails, minus(this.index.emails, this.fresh.emails));
@@ -42,12 +43,13 @@ public final class IndexComparison {
             compareTerms(field);
         }
         compareTexts();
-        differing.andNot(OutdatedMail.in(index, OutdatedMail.withOtherSpellings(index)::contains));
+        differing.andNot(OutdatedMail.in(index, review::mayChoose));
     }
 
     /** Compares two indexes of the same account. */
     public static IndexComparison of(AccountIndex index, AccountIndex fresh) throws IOException {
-        return index.read(left -> fresh.read(right -> new IndexComparison(left, right)));
+        return index.read(
+                left -> fresh.read(right -> new IndexComparison(left, right, index.review())));
     }
 
     /** Messages that only the fresh index has. */

@@ -41,6 +41,12 @@ public final class Review {
         knowsLarge = true;
     }
 
+    /** Also true for each message while the choice is open. */
+    public synchronized boolean mayChoose(long email) {
+        Roaring64NavigableMap known = chosen;
+        return lacksLarge() || (known != null && known.contains(email));
+    }
+
     /** All outdated messages that are known so far. */
     synchronized Roaring64NavigableMap outdated(DirectoryReader reader) throws IOException {
         Roaring64NavigableMap ofOtherCauses = OutdatedMail.in(reader, _ -> false);

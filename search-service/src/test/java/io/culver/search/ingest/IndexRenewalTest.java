@@ -203,6 +203,18 @@ class IndexRenewalTest {
         assertEquals("8", before.orElseThrow().format());
     }
 
+    @Test
+    void aReviewMayChooseAnyMessageUntilItKnowsTheLargeOnes() throws IOException {
+        indexAs06("harbour");
+        try (OpenIndexes.Lease old = indexes.borrow(ANNE)) {
+            assertTrue(old.index().review().mayChoose(1));
+            old.index().outdated();
+            old.index().review().addLarge(List.of(new EmailId(2)));
+            assertFalse(old.index().review().mayChoose(1));
+            assertTrue(old.index().review().mayChoose(2));
+        }
+    }
+
     private void indexAs06(String... bodies) throws IOException {
         Map<Integer, String> texts = new HashMap<>();
         for (String body : bodies) {
