@@ -1,6 +1,7 @@
 package io.culver.mime.text;
 
 import io.culver.mime.MimeLimits;
+import io.culver.model.BodyPart;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -16,7 +17,23 @@ final class BodyBudget {
     enum Rank {
         NAME,
         BODY,
-        ATTACHED
+        /** A plain body that nobody has typed, such as a log or the text of a pasted picture. */
+        LONG_BODY,
+        SMALL_FILE,
+        FILE;
+
+        private static final int SMALL_OCTETS = 64 << 10;
+
+        static Rank of(BodyPart part) {
+            long octets = part.body().length();
+            if (!(part instanceof BodyPart.Leaf) || LongHtml.is(part)) {
+                return BODY;
+            }
+            if (TextSpans.isAttached(part.fields())) {
+                return octets <= SMALL_OCTETS ? SMALL_FILE : FILE;
+            }
+            return octets > MimeLimits.SEARCHED_CHARS_MAX ? LONG_BODY : BODY;
+        }
     }
 
     /** So that endless names cannot hide the body. */
@@ -36,17 +53,11 @@ final class BodyBudget {
     }
 
     private int share(Rank rank) {
-        int names = used.getOrDefault(Rank.NAME, 0);
-        return switch (rank) {
-            case NAME -> FOR_NAMES;
-            case BODY -> MimeLimits.SEARCHED_CHARS_MAX - names;
-            case ATTACHED ->
-                    Math.max(
-                            0,
-                            MimeLimits.SEARCHED_CHARS_MAX
-                                    - names
-                                    - used.getOrDefault(Rank.BODY, 0));
-        };
+        int share = rank == Rank.NAME ? FOR_NAMES : MimeLimits.SEARCHED_CHARS_MAX;
+        for (Map.Entry<Rank, Integer> it : used.entrySet()) {
+            share -= it.getKey().compareTo(rank) < 0 ? it.getValue() : 0;
+        }
+        return Math.max(0, share);
     }
 
     void add(Rank rank, String text) {

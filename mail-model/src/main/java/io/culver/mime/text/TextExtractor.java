@@ -84,7 +84,7 @@ public final class TextExtractor implements MessageText.Sink {
             throw new UncheckedIOException(e); // memory has no I/O errors
         }
         header.addAll(EnvelopeAddresses.missing(meta.envelope(), header));
-        addPartHeaders(meta.structure(), body.left(BodyBudget.Rank.ATTACHED));
+        addPartHeaders(meta.structure(), body.left(BodyBudget.Rank.FILE));
         return new MailText(
                 email,
                 header,
@@ -95,8 +95,7 @@ public final class TextExtractor implements MessageText.Sink {
 
     @Override
     public void begin(BodyPart part) {
-        boolean isAttached = part instanceof BodyPart.Leaf && TextSpans.isAttached(part.fields());
-        rank = isAttached ? BodyBudget.Rank.ATTACHED : BodyBudget.Rank.BODY;
+        rank = BodyBudget.Rank.of(part);
         isLongHtml = LongHtml.is(part);
     }
 

@@ -8,7 +8,9 @@ import io.culver.model.Span;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Finds the ranges of a message that contain searchable text: its header, text parts, and the
@@ -23,32 +25,32 @@ public final class TextSpans {
     private TextSpans() {}
 
     /** A part's text, or the header of an embedded message. */
-    private record Text(Span span, boolean isAttached) {}
+    private record Text(Span span, BodyBudget.Rank rank) {}
 
     /** Returns the ranges in ascending order. */
     public static List<Span> of(BodyPart message) {
         List<Text> texts = texts(message);
-        long forBody = MimeLimits.SEARCHED_OCTETS_MAX;
-        long forAttached =
-                Math.max(
-                        0,
-                        forBody
-                                - texts.stream()
-                                        .filter(it -> !it.isAttached)
-                                        .mapToLong(it -> it.span.length())
-                                        .sum());
+        Map<BodyBudget.Rank, Long> left = shares(texts);
         List<Span> spans = new ArrayList<>();
         add(header(message), spans);
         for (Text text : texts) {
-            long length = Math.min(text.span.length(), text.isAttached ? forAttached : forBody);
-            if (text.isAttached) {
-                forAttached -= length;
-            } else {
-                forBody -= length;
-            }
+            long length = Math.min(text.span.length(), left.getOrDefault(text.rank, 0L));
+            left.merge(text.rank, -length, Long::sum);
             add(new Span(text.span.offset(), length), spans);
         }
         return spans;
+    }
+
+    /** The octets for each rank: what it needs of those that the ranks before it leave. */
+    private static Map<BodyBudget.Rank, Long> shares(List<Text> texts) {
+        Map<BodyBudget.Rank, Long> shares = new EnumMap<>(BodyBudget.Rank.class);
+        texts.forEach(it -> shares.merge(it.rank, it.span.length(), Long::sum));
+        long left = MimeLimits.SEARCHED_OCTETS_MAX;
+        for (Map.Entry<BodyBudget.Rank, Long> share : shares.entrySet()) {
+            share.setValue(Math.min(share.getValue(), left));
+            left -= share.getValue();
+        }
+        return shares;
     }
 
     /** Whether the text may exceed a budget, so that it matters what is read first. */
@@ -96,13 +98,13 @@ public final class TextSpans {
         List<Text> texts = new ArrayList<>();
         for (BodyPart part : parts(message)) {
             if (part instanceof BodyPart.Embedded embedded) {
-                texts.add(new Text(embedded.content().header(), false));
+                texts.add(new Text(embedded.content().header(), BodyBudget.Rank.BODY));
             } else if (MessageText.hasNoParts(part)) {
-                texts.add(new Text(part.body(), false));
+                texts.add(new Text(part.body(), BodyBudget.Rank.BODY));
             } else if (part.fields().type().octets().equalsIgnoreCase("text")
                     && part.body().length() > 0
                     && !LongHtml.is(part)) {
-                texts.add(new Text(part.body(), isAttached(part.fields())));
+                texts.add(new Text(part.body(), BodyBudget.Rank.of(part)));
             }
         }
         return texts;

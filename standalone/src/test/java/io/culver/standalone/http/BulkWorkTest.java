@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that work on very many messages, and messages with very large parts. */
 @Tag("slow")
@@ -92,12 +94,16 @@ class BulkWorkTest {
         }
     }
 
-    @Test
-    void longCommandsTakeTurnsAndALongerOneLeavesTheSession() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void longCommandsTakeTurnsAndALongerOneLeavesTheSession(boolean isCompressed) {
         String uids = listed(IntStream.range(0, 100_000).map(it -> 2_000_000_000 + 2 * it));
         long before = TransferMemory.OF_THIS_PROCESS.used();
         try (ImapClient client = api.imap(JmapUser.add(api, root).name())) {
             fill(client, 3);
+            if (isCompressed) {
+                client.compress();
+            }
             String fetch = "UID FETCH 2," + uids + " UID";
             client.sendLine("x " + fetch + "\r\ny " + fetch);
             List<String> responses = new ArrayList<>();
@@ -163,16 +169,43 @@ class BulkWorkTest {
                 --b
                 Content-Type: text/csv; name=summary-march.csv
 
+                last-order
                 --b--
                 """
                         .formatted(table, picture));
         for (String wanted :
-                List.of("first-order", "is jammed", "nightly export", "summary-march")) {
+                List.of(
+                        "first-order",
+                        "is jammed",
+                        "nightly export",
+                        "summary-march",
+                        "last-order")) {
             assertEquals(
                     "* SEARCH 1",
                     user.imapResponse("SELECT INBOX", "SEARCH BODY \"" + wanted + "\""),
                     wanted);
         }
+    }
+
+    @Test
+    void aPastedPictureInThePlainAlternativeHidesNothing() {
+        JmapUser user = JmapUser.add(api, root);
+        user.append(
+                "INBOX",
+                """
+                Content-Type: multipart/alternative; boundary=b
+
+                --b
+
+                [data:image/png;base64,%1$s] The printer is jammed.
+                --b
+                Content-Type: text/html
+
+                <img src="data:image/png;base64,%1$s"><p>The printer is jammed.
+                --b--
+                """
+                        .formatted("AAAA".repeat(1 << 20)));
+        assertEquals("* SEARCH 1", user.imapResponse("SELECT INBOX", "SEARCH BODY jammed"));
     }
 
     @Test
