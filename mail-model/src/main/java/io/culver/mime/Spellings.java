@@ -20,7 +20,9 @@ public final class Spellings {
             Map.of(
                     "\u0219", '\u015F', // Romanian s, with a comma or a cedilla
                     "\u021B", '\u0163', // the same for t
-                    "\u02BC", '\'', // the Ukrainian apostrophe
+                    "\u02BC\u05F3", '\'', // the Ukrainian apostrophe, Hebrew geresh
+                    "\u05F4", '"', // gershayim
+                    "\u05BE", '-', // maqaf
                     "\u0451", '\u0435', // Russian yo
                     "\u0622\u0623\u0625\u0671", '\u0627', // alef with madda, hamza or wasla
                     "\u0649\u06CC", '\u064A', // alef maksura, Persian yeh
@@ -58,7 +60,7 @@ public final class Spellings {
             if (c == ' ') {
                 hasSpace = true;
             } else if (c != DROPPED) {
-                if (hasSpace && !(isUnspaced(last) && isUnspaced(c))) {
+                if (hasSpace && !ignoresSpace(last, c)) {
                     folded.append(' ');
                 }
                 hasSpace = false;
@@ -96,12 +98,26 @@ public final class Spellings {
             return wanted;
         }
         int end = wanted.length();
-        int from = wanted.charAt(0) == ' ' && isUnspaced(wanted.codePointAt(1)) ? 1 : 0;
-        int to =
-                wanted.charAt(end - 1) == ' ' && isUnspaced(wanted.codePointBefore(end - 1))
-                        ? end - 1
-                        : end;
+        int from = wanted.charAt(0) == ' ' && mayFollowBreak(wanted.codePointAt(1)) ? 1 : 0;
+        boolean endsInBreak =
+                wanted.charAt(end - 1) == ' ' && mayPrecedeBreak(wanted.codePointBefore(end - 1));
+        int to = endsInBreak ? end - 1 : end;
         return wanted.substring(from, to);
+    }
+
+    /** Whether white space between these folded characters counts as nothing. */
+    public static boolean ignoresSpace(int before, int after) {
+        return (isUnspaced(after) && mayPrecedeBreak(before))
+                || (isUnspaced(before) && mayFollowBreak(after));
+    }
+
+    /** NFKC has turned the full-width signs with which Chinese lines end into those of ASCII. */
+    private static boolean mayPrecedeBreak(int c) {
+        return isUnspaced(c) || ",;!?)".indexOf(c) >= 0;
+    }
+
+    private static boolean mayFollowBreak(int c) {
+        return isUnspaced(c) || c == '(';
     }
 
     private static int plain(int c) {

@@ -36,6 +36,10 @@ class SpellingsTest {
         "๒๕๗๐, 2570",
         "হঠা\u09CE, হঠা\u09A4\u09CD\u200D",
         "'請求\r\n書', 請求書",
+        "'下雨，\r\n明天', 下雨，明天",
+        "'案\n（仮）\nです', 案（仮）です",
+        "צה״ל, צה\"ל",
+        "בית־ספר, בית-ספר",
         "'ใบแจ้ง\nหนี้', ใบแจ้งหนี้",
         "'サーバー\r\nです', サーバーです"
     })
@@ -67,7 +71,7 @@ class SpellingsTest {
     @Test
     void whatever06FoundIsStillFound() {
         int[] letters =
-                "aZ9 \n\t,.請求書ーか。ก้๑άΪς\u0301\u0308ёе\u0640\u064E\u0654يیكکأة٣ৎ\u09CD\u200D\u05B8ש😀𠮷şșﷺ"
+                "aZ9 \n\t,.(，）請求書ーか。ก้๑άΪς\u0301\u0308ёе\u0640\u064E\u0654يیكکأة٣ৎ\u09CD\u200D\u05B8ש😀𠮷şșﷺ"
                         .codePoints()
                         .toArray();
         var random = new Random(1);

@@ -194,8 +194,7 @@ public final class Snippets {
         return space > 0
                 && folded.charAt(space) == ' '
                 && !next.isEmpty()
-                && Spellings.isUnspaced(folded.codePointBefore(space))
-                && Spellings.isUnspaced(next.codePointAt(0));
+                && Spellings.ignoresSpace(folded.codePointBefore(space), next.codePointAt(0));
     }
 
     /** For each offset, the length of the longest text that begins there, or 0. */
