@@ -65,8 +65,8 @@ public interface FetchItem extends Named {
             return false;
         }
 
-        /** Whether it is all of the message. */
-        default boolean isWholeMessage() {
+        /** Whether it is all of a message of this size, or all that follows its header. */
+        default boolean isWholeMessage(long octets) {
             return false;
         }
 

@@ -210,6 +210,14 @@ class LossNoticesTest {
                 "SELECT Queue",
                 "FETCH 1:* BODY.PEEK[]",
                 "MOVE 1:* Trash");
+        JmapUser inParts = userWith(LARGE, "Lists");
+        inParts.imap(
+                "SELECT Lists",
+                "FETCH 1:3 BODY[]<0.9999999>",
+                "FETCH 4:* BODY[HEADER]",
+                "FETCH 4:* BODY[TEXT]",
+                deletion[0],
+                deletion[1]);
         JmapUser glancing = userWith(LARGE, "Lists");
         glancing.imap(
                 "SELECT Lists", "FETCH 1:* (BODY[HEADER] BODY[]<0.5>)", deletion[0], deletion[1]);
@@ -222,7 +230,7 @@ class LossNoticesTest {
 
         awaitAWholePass();
 
-        Stream.of(desk, quiet).forEach(it -> assertEquals(List.of(), notices(it)));
+        Stream.of(desk, inParts, quiet).forEach(it -> assertEquals(List.of(), notices(it)));
         Stream.of(glancing, elsewhere).forEach(it -> assertTold(it, "6 from “Lists”"));
         assertTrue(
                 api.call(root, "account missing", "account", desk.name())

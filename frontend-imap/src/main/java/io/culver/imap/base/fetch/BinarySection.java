@@ -26,8 +26,8 @@ record BinarySection(Section section, Optional<Partial> partial, boolean isSize,
     }
 
     @Override
-    public boolean isWholeMessage() {
-        return !isSize && section.equals(Section.MESSAGE) && partial.isEmpty();
+    public boolean isWholeMessage(long octets) {
+        return !isSize && section.equals(Section.MESSAGE) && Partial.covers(partial, octets);
     }
 
     @Override

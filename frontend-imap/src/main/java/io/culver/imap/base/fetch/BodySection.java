@@ -64,8 +64,9 @@ record BodySection(
     }
 
     @Override
-    public boolean isWholeMessage() {
-        return section.equals(Section.MESSAGE) && partial.isEmpty();
+    public boolean isWholeMessage(long octets) {
+        return (section.equals(Section.MESSAGE) || section.equals(Section.TEXT))
+                && Partial.covers(partial, octets);
     }
 
     @Override

@@ -52,7 +52,7 @@ final class FetchResponses {
     private final Responder out;
     private final CachedAttributes cached;
     private final Rights rights;
-    private final boolean isDownload;
+    private final boolean mayDownload;
     private final boolean showsFlags;
     private final boolean showsModSeqs;
     private final ResponseOptions responseOptions;
@@ -84,7 +84,7 @@ final class FetchResponses {
                 new CachedAttributes(
                         attributes, selected.mailbox().account().id(), out.isUtf8(), cache);
         this.rights = selected.rights();
-        this.isDownload = attributes.stream().anyMatch(FetchItem.Attribute::isWholeMessage);
+        this.mayDownload = attributes.stream().anyMatch(it -> it.isWholeMessage(1));
         this.showsFlags = attributes.contains(FetchItems.FLAGS);
         this.showsModSeqs = attributes.stream().anyMatch(FetchItem.Attribute::showsModSeq);
         this.responseOptions = selected.session().responseOptions();
@@ -274,10 +274,14 @@ final class FetchResponses {
         skipDamaged(() -> {
             out.send(response -> write(number.get(), message, response));
             found++;
-            if (isDownload) {
+            if (mayDownload && isDownload(row.size().octets())) {
                 mailbox.noteDownload(row.uid());
             }
         });
+    }
+
+    private boolean isDownload(long octets) {
+        return attributes.stream().anyMatch(it -> it.isWholeMessage(octets));
     }
 
     private void write(MessageNumber number, FetchedMessage message, ResponseWriter response) {

@@ -42,6 +42,10 @@ record Partial(long offset, long length) {
         return partial.map(requested -> requested.within(section)).orElse(section);
     }
 
+    static boolean covers(Optional<Partial> partial, long octets) {
+        return partial.isEmpty() || (partial.get().offset == 0 && partial.get().length >= octets);
+    }
+
     /** Responses contain the offset only. */
     void write(ResponseWriter out) {
         out.atom("<").number(offset).atom(">");
