@@ -60,7 +60,7 @@ public final class Spellings {
             if (c == ' ') {
                 hasSpace = true;
             } else if (c != DROPPED) {
-                if (hasSpace && !ignoresSpace(last, c)) {
+                if (hasSpace ? !ignoresSpace(last, c) : impliesSpace(last, c)) {
                     folded.append(' ');
                 }
                 hasSpace = false;
@@ -98,26 +98,25 @@ public final class Spellings {
             return wanted;
         }
         int end = wanted.length();
-        int from = wanted.charAt(0) == ' ' && mayFollowBreak(wanted.codePointAt(1)) ? 1 : 0;
+        int from = wanted.charAt(0) == ' ' && isUnspaced(wanted.codePointAt(1)) ? 1 : 0;
         boolean endsInBreak =
-                wanted.charAt(end - 1) == ' ' && mayPrecedeBreak(wanted.codePointBefore(end - 1));
-        int to = endsInBreak ? end - 1 : end;
-        return wanted.substring(from, to);
+                wanted.charAt(end - 1) == ' ' && isUnspaced(wanted.codePointBefore(end - 1));
+        return wanted.substring(from, endsInBreak ? end - 1 : end);
     }
 
     /** Whether white space between these folded characters counts as nothing. */
     public static boolean ignoresSpace(int before, int after) {
-        return (isUnspaced(after) && mayPrecedeBreak(before))
-                || (isUnspaced(before) && mayFollowBreak(after));
+        return isUnspaced(before) && isUnspaced(after);
     }
 
-    /** NFKC has turned the full-width signs with which Chinese lines end into those of ASCII. */
-    private static boolean mayPrecedeBreak(int c) {
-        return isUnspaced(c) || ",;!?)".indexOf(c) >= 0;
-    }
-
-    private static boolean mayFollowBreak(int c) {
-        return isUnspaced(c) || c == '(';
+    /**
+     * Whether a space is added between these folded characters, so that a line break there makes no
+     * difference. NFKC has turned the full-width signs at which Chinese lines break into those of
+     * ASCII, and dropping the space beside them would change what English searches find.
+     */
+    public static boolean impliesSpace(int before, int after) {
+        return (isUnspaced(after) && ",;!?)".indexOf(before) >= 0)
+                || (isUnspaced(before) && after == '(');
     }
 
     private static int plain(int c) {

@@ -166,6 +166,8 @@ public final class Snippets {
                             && folded.charAt(folded.length() - 1) == ' ';
             if (isBehindBreakInWord(folded, next)) {
                 folded.setLength(folded.length() - 1);
+            } else if (impliesSpace(folded, next)) {
+                next = " " + next;
             }
             for (int i = 0; i < next.length() && !isSecondSpace; i++) {
                 origin =
@@ -186,6 +188,13 @@ public final class Snippets {
             at += Math.max(1, length);
         }
         return marks;
+    }
+
+    private static boolean impliesSpace(StringBuilder folded, String next) {
+        return !folded.isEmpty()
+                && !next.isEmpty()
+                && Spellings.impliesSpace(
+                        folded.codePointBefore(folded.length()), next.codePointAt(0));
     }
 
     /** Whether the folded text ends in a space that counts as nothing before the next character. */

@@ -95,7 +95,7 @@ class BodySearchTest {
                 "We swim at noon. | 'noon '",
                 "swimming | swim*",
                 "我们在东京都见面 | 京东",
-                "我们在东京 东都见面 | 东京东都",
+                "我们在东京、东都见面 | 东京东都",
                 "我们在东京。京都见面 | 东京都",
                 "a b | a OR c",
                 "abc | a~",

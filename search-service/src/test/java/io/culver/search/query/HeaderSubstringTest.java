@@ -50,7 +50,7 @@ class HeaderSubstringTest {
         return fields.stream()
                 .filter(field -> field.name().equalsIgnoreCase(name))
                 .anyMatch(field ->
-                        CaseFolding.fold(field.value()).contains(CaseFolding.fold(needle)));
+                        CaseFolding.fold(field.value()).contains(CaseFolding.foldWanted(needle)));
     }
 
     private static Field field(RandomGenerator random) {
