@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.imap.host.CulverHost;
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import java.nio.charset.StandardCharsets;
@@ -122,7 +123,7 @@ class HostileCommandsTest {
                 far.orThrow().untagged().stream()
                         .filter(it -> it.text().contains("FETCH"))
                         .count());
-        client.sendLine("a EXAMINE INBOX (QRESYNC (" + validity + " 1 " + odd(20_000) + "))");
+        client.sendLine("a EXAMINE INBOX (QRESYNC (" + validity + " 1 " + odd(250_000) + "))");
         assertEquals("a BAD Line too long", client.read().text());
         client.command("NOOP").orThrow();
     }
@@ -242,7 +243,10 @@ class HostileCommandsTest {
         assertTrue(client.read().isContinuation());
         client.send(new byte[70_000]);
         assertEquals("* BAD Line too long", client.read().text());
-        client.send(new byte[200_000]);
+        byte[] piece = new byte[64 * 1024];
+        for (int sent = piece.length; sent < FrontendLimits.LINE_SKIPPED; sent += piece.length) {
+            client.send(piece);
+        }
         assertTrue(client.read().startsWith("* BYE [LIMIT]"));
     }
 

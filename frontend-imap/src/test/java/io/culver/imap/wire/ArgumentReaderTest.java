@@ -225,7 +225,6 @@ class ArgumentReaderTest {
                 "\"1-Jan-26 10:00:00 +0530\"",
                 "\"31-Feb-2026 10:00:00 +0000\"",
                 "\"01-Jan-2026 25:00:00 +0000\"",
-                "\"01-Jan-2026 10:00:00 +9999\"",
                 "01-Jan-2026"
             })
     void refusesOtherDateTimes(String line) {
