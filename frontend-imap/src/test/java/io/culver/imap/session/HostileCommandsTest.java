@@ -241,10 +241,12 @@ class HostileCommandsTest {
     void closesTheConnectionForAnEndlessLineInIdle() {
         client.sendLine("a IDLE");
         assertTrue(client.read().isContinuation());
-        client.send(new byte[70_000]);
+        client.send(new byte[FrontendLimits.LINE_WITH_SETS + 2]);
         assertEquals("* BAD Line too long", client.read().text());
         byte[] piece = new byte[64 * 1024];
-        for (int sent = piece.length; sent < FrontendLimits.LINE_SKIPPED; sent += piece.length) {
+        for (int sent = FrontendLimits.LINE_WITH_SETS;
+                sent < FrontendLimits.LINE_SKIPPED;
+                sent += piece.length) {
             client.send(piece);
         }
         assertTrue(client.read().startsWith("* BYE [LIMIT]"));

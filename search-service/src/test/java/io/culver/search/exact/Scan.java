@@ -48,6 +48,6 @@ final class Scan {
     }
 
     private static boolean contains(String text, String part) {
-        return CaseFolding.fold(text).contains(CaseFolding.fold(part));
+        return CaseFolding.fold(text).contains(CaseFolding.foldWanted(part));
     }
 }

@@ -1,5 +1,7 @@
 package io.culver.search.ingest;
 
+import io.culver.mime.TextUse;
+import io.culver.mime.text.LongHtml;
 import io.culver.mime.text.MailText;
 import io.culver.mime.text.SparseMessage;
 import io.culver.mime.text.TextExtractor;
@@ -21,7 +23,10 @@ public final class Extraction {
                 TextSpans.of(meta.structure()).stream()
                         .map(span -> SparseMessage.Piece.of(span, cut(message, span)))
                         .toList();
-        return TextExtractor.extract(email, meta, new SparseMessage(pieces), List.of(), 0);
+        List<String> longHtml =
+                LongHtml.texts(meta.structure(), span -> cut(message, span), TextUse.SEARCH);
+        return TextExtractor.extract(
+                email, meta, new SparseMessage(pieces), longHtml, List.of(), 0);
     }
 
     private static Octets cut(byte[] octets, Span span) {

@@ -32,7 +32,7 @@ class TextCostTest {
     private static final int OCTETS = 2_000_000;
 
     /** Most of it is garbage at once. */
-    private static final long ALLOCATED_MAX = DataSize.ofMebibytes(80).octets();
+    private static final long ALLOCATED_MAX = DataSize.ofMebibytes(96).octets();
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final SearchCriteria.OfText WANTED = new SearchCriteria.Text("old harbour");

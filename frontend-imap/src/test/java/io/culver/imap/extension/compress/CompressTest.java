@@ -194,14 +194,14 @@ class CompressTest {
     /** Less than 64 KiB that inflate to a line of 50 MiB, which is refused like any long line. */
     @Test
     @Tag("slow")
-    void closesTheConnectionForADecompressionBomb() {
-        byte[] bomb = deflated("A".repeat(50 * MEBIBYTE).getBytes(US_ASCII));
+    void refusesADecompressionBomb() {
+        byte[] bomb = deflated(("A".repeat(50 * MEBIBYTE) + "\r\nb LOGOUT\r\n").getBytes(US_ASCII));
         assertTrue(bomb.length < 64 * 1024, () -> "octets: " + bomb.length);
         try (ImapClient client = compressed()) {
             client.sendUncompressed(bomb);
-            assertTrue(client.read().startsWith("* BAD"));
+            assertEquals("* BAD Line too long", client.read().text());
             assertTrue(client.read().startsWith("* BYE"));
-            assertTrue(client.readsEnd());
+            assertTrue(client.read().startsWith("b OK"));
         }
     }
 
