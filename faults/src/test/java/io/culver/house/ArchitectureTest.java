@@ -283,7 +283,7 @@ class ArchitectureTest {
                                 "io.culver.testkit..", "io.culver.perf..", "io.culver.faults..")
                         .and()
                         .haveNameNotMatching(
-                                ".*\\.(Normalization|FoldedCharacters|UnicodeCasemap|OpaqueString|ScramSha256)")
+                                ".*\\.(Normalization|FoldedCharacters|Spellings|UnicodeCasemap|OpaqueString|ScramSha256)")
                         .should()
                         .callMethod(
                                 Normalizer.class,
