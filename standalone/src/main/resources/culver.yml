@@ -389,6 +389,12 @@ culver:
     # all keys decrypt. Use the same file on all mailbox nodes, and keep a copy. If empty, the secrets are not
     # encrypted. See docs/operating/logins.md#encrypt-stored-credentials.
     credential-keys: ""
+    # A file with the master keys for encryption at rest, in the format of `credential-keys`. It is read again
+    # while the node runs. If a key in use is lost, so is the mail. See docs/operating/encryption.md.
+    master-keys: ""
+    # Encrypts a store that has no accounts yet, with the first of the `master-keys`. Any other store needs
+    # `culver encryption enable`.
+    encrypt-new-store: false
     # An `.mmdb` file that maps addresses to countries, such as `GeoLite2-Country.mmdb`. With it, Culver raises
     # an alert for a login from a new country. The file is read at the start. See
     # docs/operating/monitoring.md#misuse.
@@ -699,6 +705,9 @@ culver:
     allow-several-datacenters: false
     # Waits until `culver restore` has loaded the keyspace, instead of creating an empty one.
     await-restore: false
+    # How long an existing account stays plain after `culver encryption enable`. A backup that runs meanwhile
+    # could otherwise get mail without its key. Shorten it only if you take no backup on that day.
+    encryption-delay: 1h
     # Stores messages of up to 16 KiB beside their metadata, which takes fewer statements. Mailbox nodes of
     # version 0.1 do not find such messages. So if 0.1 created the keyspace, turn this on once all nodes are
     # upgraded. See docs/internals/data-model.md#cassandra.

@@ -19,7 +19,10 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.encryption.StoreCipher;
 import io.culver.node.MailboxNode;
+import io.culver.node.admin.encryption.EncryptionStart;
+import io.culver.node.admin.keys.KeyTopic;
 import io.culver.node.feature.backup.StoreStart;
 import io.culver.node.feature.standby.store.SiteStore;
 import io.culver.node.frame.api.Call;
@@ -256,6 +259,9 @@ class NodeArchitectureTest {
                                 StoreCopy.class,
                                 DeletionGuard.class,
                                 StoreStart.class,
+                                StoreCipher.class,
+                                EncryptionStart.class,
+                                KeyTopic.class,
                                 SiteStore.class)
                         .should()
                         .callMethod(Store.class, "accounts"));

@@ -17,6 +17,7 @@ import io.culver.node.admin.cluster.HealthCheck;
 import io.culver.node.admin.dialogue.DialogueTopic;
 import io.culver.node.admin.domain.DomainTopic;
 import io.culver.node.admin.earlier.EarlierTopic;
+import io.culver.node.admin.encryption.EncryptionTopic;
 import io.culver.node.admin.expiry.ExpiryTopic;
 import io.culver.node.admin.figures.FiguresTopic;
 import io.culver.node.admin.group.GroupTopic;
@@ -67,6 +68,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,6 +131,7 @@ public final class MailboxNode implements AutoCloseable {
                                             it.walks.accounts())),
                     topic(DialogueTopic.COMMANDS, it -> new DialogueTopic(it.core.dialogues())),
                     topic(KeyTopic.COMMANDS, it -> it.keys),
+                    topic(EncryptionTopic.COMMANDS, it -> it.encryption),
                     topic(ClusterTopic.COMMANDS, MailboxNode::cluster),
                     topic(FiguresTopic.COMMANDS, it -> it.figures),
                     topic(Commands.none(), it -> LastBackupTopic.of(it.core)),
@@ -168,6 +171,7 @@ public final class MailboxNode implements AutoCloseable {
     private final DomainTopic domains;
     private final FiguresTopic figures;
     private final KeyTopic keys;
+    private final EncryptionTopic encryption;
     private final List<Topic> topics = new ArrayList<>();
     private final AtomicBoolean isStopped = new AtomicBoolean();
 
@@ -238,6 +242,10 @@ public final class MailboxNode implements AutoCloseable {
                         settings.site(),
                         new StandbyTopic.Neighbours(access, events, tasks, transfers, past));
         holds = newHoldTopic(site);
+        encryption =
+                new EncryptionTopic(
+                        core,
+                        new EncryptionTopic.Neighbours(site::hasPlainStandby, this::openMatters));
         dispatcher.checkBy(sites::check);
         dispatcher.checkBy(backups::check);
         TOPICS.forEach(it -> it.addTo(this));
@@ -317,6 +325,10 @@ public final class MailboxNode implements AutoCloseable {
         return new HoldTopic(core, settings.fourEyes(), neighbours);
     }
 
+    private List<String> openMatters() {
+        return holds.store().matters().stream().map(it -> it.name().value()).toList();
+    }
+
     private TransferTopic newTransferTopic() {
         return TransferTopic.of(
                 core,
@@ -381,7 +393,9 @@ public final class MailboxNode implements AutoCloseable {
                 objects,
                 sites::servesNoUsers,
                 events.webhooks()::slowServers,
-                keys);
+                () ->
+                        Stream.concat(keys.missing().stream(), encryption.missing().stream())
+                                .toList());
     }
 
     public HealthCheck health() {

@@ -37,6 +37,7 @@ import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.IndexFiles;
 import io.culver.mailbox.search.PurgeDelay;
 import io.culver.mailbox.search.TextSearch;
+import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.AccountLogLifecycle;
 import io.culver.mailbox.upkeep.AccountRemoval;
@@ -48,6 +49,7 @@ import io.culver.mailbox.work.Step;
 import io.culver.model.Release;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.storage.FileScrub;
+import io.culver.storage.codec.MasterKeys;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
@@ -156,7 +158,8 @@ public final class MailboxService implements AutoCloseable {
                         hooks::sweep,
                         hooks::resume,
                         config.sweptPerSecond() > 0,
-                        outside.isPresent()));
+                        outside.isPresent(),
+                        rows.encryption().map(Encryption::masterKeys).orElse(MasterKeys.NONE)));
         all.add(new DialoguesGrpcService(dialogues));
         services = new GuardedServices(all, checks(), node.peers(), node.meters());
         removal().finishInterrupted();

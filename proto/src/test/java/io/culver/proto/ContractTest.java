@@ -36,6 +36,7 @@ import io.culver.proto.storage.v1.DomainProto;
 import io.culver.proto.storage.v1.EntryProto;
 import io.culver.proto.storage.v1.IndexProto;
 import io.culver.proto.storage.v1.IntentProto;
+import io.culver.proto.storage.v1.KeysProto;
 import io.culver.proto.storage.v1.LoginsProto;
 import io.culver.proto.storage.v1.ParcelProto;
 import io.culver.proto.storage.v1.ReceiversProto;
@@ -93,6 +94,7 @@ class ContractTest {
                     IndexProto.getDescriptor(),
                     CredentialProto.getDescriptor(),
                     IntentProto.getDescriptor(),
+                    KeysProto.getDescriptor(),
                     LoginsProto.getDescriptor(),
                     ReceiversProto.getDescriptor(),
                     ParcelProto.getDescriptor(),

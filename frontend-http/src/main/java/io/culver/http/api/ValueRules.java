@@ -3,6 +3,8 @@ package io.culver.http.api;
 import io.culver.node.admin.account.RetentionPeriod;
 import io.culver.node.admin.cluster.TuneTables;
 import io.culver.node.admin.domain.SetBrand;
+import io.culver.node.admin.encryption.RetireKey;
+import io.culver.node.admin.encryption.SafeCopy;
 import io.culver.node.admin.keys.ForgetKey;
 import io.culver.node.admin.listing.SetPerson;
 import io.culver.node.feature.past.RowId;
@@ -118,6 +120,8 @@ final class ValueRules {
                             "30d"),
                     text("account names separator", "[/.]", "."),
                     text("cluster forget-key fingerprint", ForgetKey.PATTERN, "3f9c0a7b12de4c55"),
+                    text("encryption retire fingerprint", RetireKey.PATTERN, "3f9c0a7b12de4c55"),
+                    text("SafeCopy", SafeCopy.PATTERN, "9b1e7d3a5c80f246"),
                     text("cluster tune table", String.join("|", TuneTables.TABLES), "slim_meta"),
                     text("event follow share", "[1-9][0-9]?/[1-9][0-9]?", "2/8"),
                     text("account names prefix", "([^./%*" + CONTROLS + "]{1,63}[/.])?", "INBOX."),

@@ -163,7 +163,8 @@ public final class Upload {
         var email = new EmailId(emails.nextLong());
         var blob = ContentBlob.of(account, email);
         boolean isKeptWhole = services.store.messages().keepsOctets(size);
-        var content = new ContentWriter(services.store.blobs(), writes, blob, size, isKeptWhole);
+        var content =
+                new ContentWriter(services.store.blobs(), account, writes, blob, size, isKeptWhole);
         InternalDate date = internalDate.orElseGet(() -> InternalDate.of(services.clock.instant()));
         incoming = new Incoming(email, content, flags, date);
         if (content.isInPieces()) {

@@ -26,6 +26,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -118,6 +119,11 @@ public final class PeerNodes implements Peers {
     @Override
     public List<Node> others() {
         return sweepers.others(nodes.ring().ready(), ownNames);
+    }
+
+    @Override
+    public Map<String, Optional<List<String>>> masterKeys() {
+        return sweepers.masterKeys(nodes.ring().ready(), ownNames);
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -72,6 +73,17 @@ final class PeerSweepers {
     /** What the ready nodes but this one report of themselves. */
     List<Peers.Node> others(Set<String> ready, Set<String> own) {
         return ready.stream().filter(it -> !own.contains(it)).sorted().map(this::describe).toList();
+    }
+
+    /** Uses no earlier answer, as the files change while the nodes run. */
+    Map<String, Optional<List<String>>> masterKeys(Set<String> ready, Set<String> own) {
+        Map<String, Optional<List<String>>> keys = new TreeMap<>();
+        for (String node : ready) {
+            if (!own.contains(node)) {
+                keys.put(node, ask(node).map(TakesSlicesResponse::getMasterKeysList));
+            }
+        }
+        return keys;
     }
 
     private Peers.Node describe(String node) {

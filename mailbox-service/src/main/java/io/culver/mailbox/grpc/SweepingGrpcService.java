@@ -11,6 +11,7 @@ import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.mailbox.v1.TakesSlicesRequest;
 import io.culver.proto.mailbox.v1.TakesSlicesResponse;
 import io.culver.proto.server.Unary;
+import io.culver.storage.codec.MasterKeys;
 import io.grpc.stub.StreamObserver;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
@@ -21,6 +22,7 @@ public final class SweepingGrpcService extends SweepingGrpc.SweepingImplBase {
     private final ObjIntConsumer<AccountId> receivers;
     private final boolean hasRounds;
     private final boolean readsBucket;
+    private final MasterKeys masterKeys;
 
     /**
      * @param sweeper sweeps an account here, and returns whether anything was due
@@ -30,7 +32,9 @@ public final class SweepingGrpcService extends SweepingGrpc.SweepingImplBase {
             Predicate<AccountId> sweeper,
             ObjIntConsumer<AccountId> receivers,
             boolean hasRounds,
-            boolean readsBucket) {
+            boolean readsBucket,
+            MasterKeys masterKeys) {
+        this.masterKeys = masterKeys;
         this.readsBucket = readsBucket;
         this.sweeper = sweeper;
         this.receivers = receivers;
@@ -58,6 +62,7 @@ public final class SweepingGrpcService extends SweepingGrpc.SweepingImplBase {
                 TakesSlicesResponse.newBuilder()
                         .setTakesSlices(hasRounds)
                         .setReadsBucket(readsBucket)
+                        .addAllMasterKeys(masterKeys.inFile())
                         .setVersion(VersionCodec.OWN)
                         .build());
     }

@@ -5,6 +5,7 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mime.MessageReader;
 import io.culver.mime.ParsedMessage;
+import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.MailError;
@@ -23,6 +24,7 @@ import java.util.Optional;
  */
 public final class ContentWriter {
     private final BlobStore blobs;
+    private final AccountId account;
     private final PendingWrites writes;
     private final BlobId blob;
     private final long announced;
@@ -37,10 +39,12 @@ public final class ContentWriter {
 
     /**
      * Prepares for the first octet of a message whose chunks are all written to {@code blobs}.
-     * Fails as {@link #ContentWriter(BlobStore, PendingWrites, BlobId, DataSize, boolean)}.
+     * Fails as {@link #ContentWriter(BlobStore, AccountId, PendingWrites, BlobId, DataSize,
+     * boolean)}.
      */
-    public ContentWriter(BlobStore blobs, PendingWrites writes, BlobId blob, DataSize size) {
-        this(blobs, writes, blob, size, false);
+    public ContentWriter(
+            BlobStore blobs, AccountId account, PendingWrites writes, BlobId blob, DataSize size) {
+        this(blobs, account, writes, blob, size, false);
     }
 
     /**
@@ -54,6 +58,7 @@ public final class ContentWriter {
      */
     public ContentWriter(
             BlobStore blobs,
+            AccountId account,
             PendingWrites writes,
             BlobId blob,
             DataSize size,
@@ -65,6 +70,7 @@ public final class ContentWriter {
             throw MailboxLimit.MESSAGE_SIZE.refusal();
         }
         this.blobs = blobs;
+        this.account = account;
         this.writes = writes;
         this.blob = blob;
         this.announced = size.octets();
@@ -144,7 +150,7 @@ public final class ContentWriter {
         if (isKeptWhole) {
             whole = Optional.of(encoded);
         } else {
-            writes.begin(() -> blobs.put(blob, index, encoded));
+            writes.begin(() -> blobs.put(account, blob, index, encoded));
         }
         filled = 0;
     }

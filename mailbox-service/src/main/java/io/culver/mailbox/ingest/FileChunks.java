@@ -2,6 +2,7 @@ package io.culver.mailbox.ingest;
 
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.BlobStore;
+import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.MailError;
@@ -34,7 +35,7 @@ public final class FileChunks {
      * Writes a piece of a file: whole chunks, or the end of the file. Fails with {@code INVALID} if
      * the piece does not begin at a chunk boundary.
      */
-    public void write(BlobId blob, long offset, Octets piece) {
+    public void write(AccountId account, BlobId blob, long offset, Octets piece) {
         if (offset < 0 || offset % MailboxLimits.CHUNK_OCTETS != 0) {
             throw new MailException(MailError.INVALID, "A piece must begin at a chunk");
         }
@@ -46,7 +47,11 @@ public final class FileChunks {
             octets.get(plain);
             int index = chunk++;
             writes.begin(() ->
-                    blobs.put(blob, index, ChunkFormat.encode(blob, index, plain, plain.length)));
+                    blobs.put(
+                            account,
+                            blob,
+                            index,
+                            ChunkFormat.encode(blob, index, plain, plain.length)));
         }
         writes.await();
         writes.throwFailure();
@@ -56,22 +61,23 @@ public final class FileChunks {
      * Passes a file to the sink, in pieces of at most {@link MailboxLimits#CHUNK_OCTETS}, and
      * prefetches a few chunks. Can fail with {@code NO_SUCH_MESSAGE} or {@code CORRUPTION}.
      */
-    public void read(BlobId blob, DataSize size, Consumer<Octets> sink) {
+    public void read(AccountId account, BlobId blob, DataSize size, Consumer<Octets> sink) {
         Deque<Future<byte[]>> ahead = new ArrayDeque<>();
         int count = count(size);
         for (int next = 0; next < count || !ahead.isEmpty(); ) {
             while (next < count && ahead.size() < MailboxLimits.CHUNKS_AHEAD) {
                 int index = next++;
-                ahead.add(Parallel.begin(threads, () -> chunk(blob, size, index)));
+                ahead.add(Parallel.begin(threads, () -> chunk(account, blob, size, index)));
             }
             sink.accept(Octets.wrap(Parallel.await(ahead.remove())));
         }
     }
 
     /** Reads one chunk. Fails like {@link #read}, or with {@code INVALID} if none begins there. */
-    public Octets readChunk(BlobId blob, DataSize size, long offset) {
+    public Octets readChunk(AccountId account, BlobId blob, DataSize size, long offset) {
         requireChunkAt(size, offset);
-        return Octets.wrap(chunk(blob, size, Math.toIntExact(offset / MailboxLimits.CHUNK_OCTETS)));
+        return Octets.wrap(
+                chunk(account, blob, size, Math.toIntExact(offset / MailboxLimits.CHUNK_OCTETS)));
     }
 
     /** Fails with {@code INVALID} unless a chunk of a file of this size begins at the offset. */
@@ -81,10 +87,10 @@ public final class FileChunks {
         }
     }
 
-    private byte[] chunk(BlobId blob, DataSize size, int index) {
+    private byte[] chunk(AccountId account, BlobId blob, DataSize size, int index) {
         long start = (long) index * MailboxLimits.CHUNK_OCTETS;
         int length = (int) Math.min(size.octets() - start, MailboxLimits.CHUNK_OCTETS);
-        return ChunkFormat.decode(blob, index, blobs.get(blob, index), length);
+        return ChunkFormat.decode(blob, index, blobs.get(account, blob, index), length);
     }
 
     /** Deletes a file; succeeds if it does not exist. */

@@ -10,6 +10,7 @@ import io.culver.model.Version;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.routing.Ring;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The other nodes of the mailbox service. */
@@ -86,6 +87,14 @@ public interface Peers {
     /** The other nodes that are ready, by their names. Asks those that have not answered yet. */
     default List<Node> others() {
         return List.of();
+    }
+
+    /**
+     * Asks each of the {@link #others} for the fingerprints of its master keys; absent for a node
+     * that does not answer.
+     */
+    default Map<String, Optional<List<String>>> masterKeys() {
+        return Map.of();
     }
 
     /** Whether each node of the target is ready, so that {@link #others} misses none. */

@@ -1,6 +1,7 @@
 package io.culver.mailbox.search;
 
 import io.culver.mailbox.ingest.FileChunks;
+import io.culver.mailbox.store.Encryption;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
@@ -48,11 +49,18 @@ public final class IndexFiles {
         return bucket.filter(_ -> account.isPresent() && isInBucket(blob));
     }
 
+    /**
+     * Whose key encrypts a file in the store. Search nodes of the first releases name no account.
+     */
+    private static AccountId owner(Optional<AccountId> account) {
+        return account.orElse(Encryption.INSTALLATION);
+    }
+
     void write(Optional<AccountId> account, BlobId blob, long offset, Octets piece) {
         bucketOf(account, blob)
                 .ifPresentOrElse(
                         it -> it.write(account.orElseThrow(), blob, offset, piece),
-                        () -> store.write(blob, offset, piece));
+                        () -> store.write(owner(account), blob, offset, piece));
     }
 
     void read(Optional<AccountId> account, BlobId blob, DataSize size, Consumer<Octets> sink) {
@@ -65,13 +73,13 @@ public final class IndexFiles {
                                         size,
                                         new Span(0, size.octets()),
                                         sink),
-                        () -> store.read(blob, size, sink));
+                        () -> store.read(owner(account), blob, size, sink));
     }
 
     Octets readChunk(Optional<AccountId> account, BlobId blob, DataSize size, long offset) {
         Optional<LargeFiles> large = bucketOf(account, blob);
         if (large.isEmpty()) {
-            return store.readChunk(blob, size, offset);
+            return store.readChunk(owner(account), blob, size, offset);
         }
         FileChunks.requireChunkAt(size, offset);
         List<Octets> chunks = new ArrayList<>();

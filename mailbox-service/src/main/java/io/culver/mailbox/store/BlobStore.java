@@ -26,18 +26,34 @@ public interface BlobStore {
         return false;
     }
 
-    /** Stores a chunk. Durable at the latest when a later append to any account's log returns. */
+    /**
+     * Stores a chunk that the store does not encrypt. Durable at the latest when a later append to
+     * any account's log returns.
+     */
     void put(BlobId blob, int chunk, Octets octets);
 
     /** Returns a chunk. Fails with {@code NO_SUCH_MESSAGE} if it does not exist. */
     Octets get(BlobId blob, int chunk);
 
     /**
+     * As {@link #put(BlobId, int, Octets)}, for a chunk that the account's key encrypts, if it has
+     * one.
+     */
+    default void put(AccountId account, BlobId blob, int chunk, Octets octets) {
+        put(blob, chunk, octets);
+    }
+
+    /** Returns a chunk that was stored for this account. Fails as {@link #get(BlobId, int)}. */
+    default Octets get(AccountId account, BlobId blob, int chunk) {
+        return get(blob, chunk);
+    }
+
+    /**
      * Returns a chunk of a message, also one that is in object storage. Fails as {@link
      * #get(BlobId, int)}.
      */
     default Octets get(AccountId account, EmailId email, BlobId blob, int chunk) {
-        return get(blob, chunk);
+        return get(account, blob, chunk);
     }
 
     /** Frees the disk of deleted chunks now, if the store can. May take minutes. */

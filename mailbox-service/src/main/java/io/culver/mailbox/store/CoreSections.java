@@ -20,7 +20,7 @@ public final class CoreSections {
             new Section(
                     "store",
                     "a fact",
-                    "whether it is a copy, and sweeps; its last backup and restore; fingerprints of its keys; which indexes are complete",
+                    "whether it is a copy, and sweeps; its last backup and restore; fingerprints of its keys and master keys; which indexes are complete",
                     Bound.readByName("9"),
                     Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 
@@ -68,8 +68,22 @@ public final class CoreSections {
                     Bound.readByName("1"),
                     Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 
+    /** Only {@code encryption retire} deletes these rows. */
+    public static final Section DATA_KEY =
+            new Section(
+                    "data-key-XYZ",
+                    Section.ACCOUNT_ID,
+                    "its data key, encrypted with master keys, as in `keys.proto`",
+                    new Bound("N / 4,096", "the accounts that were shredded"),
+                    Fate.ofAccount(
+                            LOCAL,
+                            STAYS,
+                            RETAINED,
+                            SKIPPED,
+                            Erasure.byTopic("when its master keys are retired")));
+
     public static final List<Section> ALL =
-            List.of(STORE, MOVED, HOLD, LINGERING_HOLD, SETTING_TIME);
+            List.of(STORE, MOVED, HOLD, LINGERING_HOLD, SETTING_TIME, DATA_KEY);
 
     private CoreSections() {}
 }

@@ -4,12 +4,14 @@ import io.culver.accounts.store.AccountStore;
 import io.culver.storage.LostChanges;
 import io.culver.storage.StoreBackup;
 import io.culver.storage.StoreLayout;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
  * The ports of one store: those of the mail, and those of the accounts. Closing it waits for the
  * calls that are under way and releases files and connections.
  *
+ * @param encryption absent below the layer that encrypts
  * @param onClose closes what the ports share
  */
 public record Store(
@@ -26,9 +28,46 @@ public record Store(
         AccountStore accounts,
         StoreBackup backup,
         LostChanges lostChanges,
+        Optional<Encryption> encryption,
         Supplier<StoreLayout> layout,
         Runnable onClose)
         implements AutoCloseable {
+
+    /** A store whose commands for encryption are not needed. */
+    public Store(
+            AccountLog accountLog,
+            SnapshotStore snapshots,
+            MessageStore messages,
+            BlobStore blobs,
+            IndexManifests indexManifests,
+            ParcelRows parcels,
+            RetentionSettings retentions,
+            UidlPages uidls,
+            ExpiryRows expiries,
+            LogPositions positions,
+            AccountStore accounts,
+            StoreBackup backup,
+            LostChanges lostChanges,
+            Supplier<StoreLayout> layout,
+            Runnable onClose) {
+        this(
+                accountLog,
+                snapshots,
+                messages,
+                blobs,
+                indexManifests,
+                parcels,
+                retentions,
+                uidls,
+                expiries,
+                positions,
+                accounts,
+                backup,
+                lostChanges,
+                Optional.empty(),
+                layout,
+                onClose);
+    }
 
     /** The same store, with messages read through other ports. */
     public Store withContents(MessageStore metas, BlobStore octets) {
@@ -46,6 +85,7 @@ public record Store(
                 accounts,
                 backup,
                 lostChanges,
+                encryption,
                 layout,
                 onClose);
     }
@@ -66,6 +106,7 @@ public record Store(
                 accounts,
                 backup,
                 lostChanges,
+                encryption,
                 layout,
                 onClose);
     }

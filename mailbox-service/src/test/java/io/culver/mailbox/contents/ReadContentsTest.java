@@ -63,7 +63,11 @@ class ReadContentsTest {
         var writes = new PendingWrites(Runnable::run);
         var content =
                 new ContentWriter(
-                        memory.blobs(), writes, ContentBlob.of(account, email), new DataSize(size));
+                        memory.blobs(),
+                        account,
+                        writes,
+                        ContentBlob.of(account, email),
+                        new DataSize(size));
         content.write(ByteBuffer.wrap(octets(id, size)));
         memory.messages().put(account, email, content.finish());
         writes.throwFailure();

@@ -7,6 +7,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.SweepShare;
 import io.culver.model.AccountId;
+import io.culver.storage.codec.MasterKeys;
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
@@ -80,7 +81,10 @@ class PeerSweepersTest {
     @Test
     void dividesTheSlicesAndAsksEachNodeOnce() throws IOException {
         for (String node : List.of("a", "b", "c", "d")) {
-            start(node, new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
+            start(
+                    node,
+                    new SweepingGrpcService(
+                            _ -> false, (_, _) -> {}, true, false, MasterKeys.NONE));
         }
         assertDividedBetween("a", "b", "c", "d");
         assertFalse(share("a").leftOut().test(ACCOUNT));
@@ -92,27 +96,33 @@ class PeerSweepersTest {
 
     @Test
     void aNodeWithoutRoundsGetsNoSlices() throws IOException {
-        start("a", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
-        start("b", new SweepingGrpcService(_ -> false, (_, _) -> {}, false, false));
+        start("a", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false, MasterKeys.NONE));
+        start(
+                "b",
+                new SweepingGrpcService(_ -> false, (_, _) -> {}, false, false, MasterKeys.NONE));
         assertDividedBetween("a");
     }
 
     @Test
     void aNodeThatDoesNotAnswerKeepsItsSlicesAndIsAskedAgain() throws IOException {
-        start("a", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
+        start("a", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false, MasterKeys.NONE));
         start("b").shutdownNow();
         assertDividedBetween("a", "b");
 
-        start("b", new SweepingGrpcService(_ -> false, (_, _) -> {}, false, false));
+        start(
+                "b",
+                new SweepingGrpcService(_ -> false, (_, _) -> {}, false, false, MasterKeys.NONE));
         assertDividedBetween("a");
     }
 
     @Test
     void namesANodeThatIsNotKnownToReadFromTheBucket() throws IOException {
-        start("a", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, true));
-        start("b", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, true));
+        start("a", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, true, MasterKeys.NONE));
+        start("b", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, true, MasterKeys.NONE));
         assertEquals(Optional.empty(), withoutBucket(nodes.keySet()));
-        start("unconfigured", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
+        start(
+                "unconfigured",
+                new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false, MasterKeys.NONE));
         start("earlier");
         start("silent").shutdownNow();
         for (String node : List.of("unconfigured", "earlier", "silent")) {

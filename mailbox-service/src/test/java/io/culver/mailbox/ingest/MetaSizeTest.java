@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import java.nio.ByteBuffer;
@@ -97,6 +98,7 @@ class MetaSizeTest {
             var content =
                     new ContentWriter(
                             store.blobs(),
+                            new AccountId(UUID.randomUUID()),
                             new PendingWrites(Runnable::run),
                             new BlobId(UUID.randomUUID()),
                             new DataSize(octets.length));

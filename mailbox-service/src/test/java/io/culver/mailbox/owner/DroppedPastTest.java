@@ -47,7 +47,12 @@ class DroppedPastTest {
         blobs.add(blob);
         var writes = new PendingWrites(Runnable::run);
         var writer =
-                new ContentWriter(rig.store().blobs(), writes, blob, new DataSize(octets.length));
+                new ContentWriter(
+                        rig.store().blobs(),
+                        OwnerRig.ACCOUNT,
+                        writes,
+                        blob,
+                        new DataSize(octets.length));
         writer.write(ByteBuffer.wrap(octets));
         MessageMeta meta = writer.finish();
         writes.await();

@@ -45,7 +45,12 @@ abstract class SweptAccount {
         blobs.add(blob);
         var writes = new PendingWrites(Runnable::run);
         var writer =
-                new ContentWriter(rig.store().blobs(), writes, blob, new DataSize(octets.length));
+                new ContentWriter(
+                        rig.store().blobs(),
+                        OwnerRig.ACCOUNT,
+                        writes,
+                        blob,
+                        new DataSize(octets.length));
         writer.write(ByteBuffer.wrap(octets));
         MessageMeta meta = writer.finish();
         writes.await();

@@ -1,5 +1,7 @@
 package io.culver.mailbox.store;
 
+import static io.culver.mailbox.limits.MailboxLimits.ENTRY_OCTETS;
+import static java.util.Collections.nCopies;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -8,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
-import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -134,20 +135,19 @@ public abstract class AccountLogContract {
 
     @Test
     void keepsTheLargestEntries() {
-        Octets large = filled(MailboxLimits.ENTRY_OCTETS, (byte) 7);
-        Commit commit = new Commit(newCommitId(), List.of(large, large, large, large));
-        appended(Head.EMPTY, commit);
+        Octets large = filled(ENTRY_OCTETS, (byte) 7);
+        Head head = Head.EMPTY;
+        for (int i = 0; i < 4; i++) { // such an entry is alone in its commit
+            head = appended(head, new Commit(newCommitId(), List.of(large)));
+        }
         List<LogEntry> read = log().entries(account, ModSeq.ZERO, ALL);
-        assertEquals(4, read.size());
-        read.forEach(entry -> assertEquals(large, entry.entry()));
+        assertEquals(nCopies(4, large), read.stream().map(LogEntry::entry).toList());
     }
 
     @Test
     void refusesEntriesThatAreTooLarge() {
-        Octets tooLarge = filled(MailboxLimits.ENTRY_OCTETS + 1, (byte) 7);
-        Commit commit = new Commit(newCommitId(), List.of(tooLarge));
-        assertThrows(
-                IllegalArgumentException.class, () -> log().append(account, Head.EMPTY, commit));
+        Commit commit = new Commit(newCommitId(), List.of(filled(ENTRY_OCTETS + 1, (byte) 7)));
+        assertThrows(IllegalArgumentException.class, () -> appended(Head.EMPTY, commit));
         assertEquals(Optional.of(Head.EMPTY), log().head(account));
     }
 

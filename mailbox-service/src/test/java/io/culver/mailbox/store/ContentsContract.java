@@ -74,6 +74,7 @@ public abstract class ContentsContract {
         var content =
                 new ContentWriter(
                         store().blobs(),
+                        account,
                         writes,
                         ContentBlob.of(account, email),
                         new DataSize(size),

@@ -79,7 +79,8 @@ public abstract class PastContract extends AccountContract {
     private EmailId append(AccountOwner owner, BlobId blob) {
         EmailId email = owner.newEmailIds(1);
         var writes = new PendingWrites(Runnable::run);
-        var content = new ContentWriter(store().blobs(), writes, blob, new DataSize(LARGE));
+        var content =
+                new ContentWriter(store().blobs(), account(), writes, blob, new DataSize(LARGE));
         content.write(ByteBuffer.allocate(LARGE));
         store().messages().put(account(), email, content.finish());
         writes.throwFailure();

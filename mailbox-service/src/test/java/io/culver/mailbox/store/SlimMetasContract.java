@@ -48,6 +48,7 @@ public abstract class SlimMetasContract {
         var content =
                 new ContentWriter(
                         MemoryStore.open().blobs(),
+                        new AccountId(UUID.randomUUID()),
                         new PendingWrites(Runnable::run),
                         blob,
                         new DataSize(octets.length));

@@ -192,6 +192,7 @@ class EmbeddedDurabilityTest {
         var content =
                 new ContentWriter(
                         store.blobs(),
+                        account,
                         new PendingWrites(Runnable::run),
                         ContentBlob.of(account, id),
                         new DataSize(octets.length));
@@ -257,12 +258,12 @@ class EmbeddedDurabilityTest {
     @Test
     void refusesANewerFormat() throws IOException {
         open().close();
-        Files.writeString(directory.resolve("FORMAT"), "culver-store 18\n");
+        Files.writeString(directory.resolve("FORMAT"), "culver-store 34\n");
         var refusal = assertThrows(UnusableStoreException.class, this::open);
         assertEquals(
                 "data directory "
                         + directory
-                        + " was written by a newer Culver (format 18, this one reads 17): run that"
+                        + " was written by a newer Culver (format 34, this one reads 33): run that"
                         + " version; if there was none, "
                         + directory.resolve("FORMAT")
                         + " is damaged",

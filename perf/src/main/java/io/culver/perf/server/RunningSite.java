@@ -73,7 +73,7 @@ public interface RunningSite extends Closeable {
             StoredFile file =
                     new OperationsClient(client().channel())
                             .upload("invitation", new ByteArrayInputStream(invitation.reveal()));
-            run(new FollowSite(HostPort.text(primary.link().address()), file));
+            run(new FollowSite(HostPort.text(primary.link().address()), file, false));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

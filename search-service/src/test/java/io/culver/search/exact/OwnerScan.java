@@ -44,7 +44,9 @@ final class OwnerScan {
     private MessageMeta put(Store store, EmailId email, byte[] mail) {
         var writes = new PendingWrites(Runnable::run);
         var size = new DataSize(mail.length);
-        var content = new ContentWriter(store.blobs(), writes, new BlobId(UUID.randomUUID()), size);
+        var content =
+                new ContentWriter(
+                        store.blobs(), account, writes, new BlobId(UUID.randomUUID()), size);
         content.write(ByteBuffer.wrap(mail));
         MessageMeta meta = content.finish();
         writes.await();

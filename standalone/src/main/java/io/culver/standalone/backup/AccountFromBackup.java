@@ -2,6 +2,7 @@ package io.culver.standalone.backup;
 
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.model.LoginName;
 import io.culver.node.NodeCatalogue;
 import io.culver.node.feature.backup.RestoredStore;
@@ -73,9 +74,14 @@ public final class AccountFromBackup {
      * @return the number of its messages that are damaged or missing
      */
     public long pack(
-            LoginName login, Path file, LongConsumer count, Optional<ObjectsConfig> objects)
+            LoginName login,
+            Path file,
+            LongConsumer count,
+            Optional<ObjectsConfig> objects,
+            EncryptionConfig encryption)
             throws IOException, InterruptedException {
         Plan plan = manifest.plan();
+        MasterKeysFile.requireKeys(directory, encryption);
         BackupFiles files = BackupFiles.of(manifest, directory);
         if (objects.isEmpty() && BackupExpiry.read(directory).isPresent()) {
             throw new BackupException(
@@ -86,7 +92,7 @@ public final class AccountFromBackup {
         try (var node = new TemporaryCassandra(program, plan.partitioner())) {
             open(node, files);
             CassandraStore.Restoring opened =
-                    CassandraStore.openToRestore(node.config(), plan.id());
+                    CassandraStore.openToRestore(node.config(), encryption, plan.id());
             var damaged = new AtomicLong();
             Consumer<String> damage =
                     what -> {
@@ -130,7 +136,9 @@ public final class AccountFromBackup {
     private void open(TemporaryCassandra node, BackupFiles files)
             throws IOException, InterruptedException {
         node.start();
-        CassandraStore.openToRestore(node.config(), manifest.plan().id()).store().close();
+        CassandraStore.openToRestore(node.config(), EncryptionConfig.NONE, manifest.plan().id())
+                .store()
+                .close();
         Map<String, UUID> tables;
         try (var survey = new ClusterSurvey(node.config())) {
             tables = survey.tables();

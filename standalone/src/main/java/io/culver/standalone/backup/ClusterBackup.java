@@ -3,8 +3,11 @@ package io.culver.standalone.backup;
 import io.culver.accounts.store.Deletion;
 import io.culver.file.PrivateFiles;
 import io.culver.mailbox.limits.BackupLimits;
+import io.culver.mailbox.store.KeyChain;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.mailbox.store.encryption.KeyRows;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.admin.lastbackup.LastBackup;
 import io.culver.node.feature.backup.DeletionsMeanwhile;
@@ -15,6 +18,7 @@ import io.culver.storage.UnusableStoreException;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
 import io.culver.storage.cassandra.ClusterSurvey.Member;
+import io.culver.storage.codec.MasterKeys;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
@@ -56,7 +60,8 @@ public final class ClusterBackup {
     record Beginning(Plan plan, List<StoredDeletion> deleted, int returns) {}
 
     /** What the store has recorded at one moment. */
-    private record Recorded(List<Deletion> deleted, Optional<Installation> objects) {
+    private record Recorded(
+            List<Deletion> deleted, Optional<Installation> objects, Optional<KeyChain> keys) {
         int returns() {
             return objects.map(Installation::returns).orElse(0);
         }
@@ -239,6 +244,7 @@ public final class ClusterBackup {
         }
         AccountCount.write(directory, accounts);
         StoreIdFile.write(directory, storeId);
+        MasterKeysFile.extend(directory, recorded.keys());
         return beginning;
     }
 
@@ -265,7 +271,18 @@ public final class ClusterBackup {
                     .isPresent()) {
                 throw returning();
             }
-            return new Recorded(all, objects);
+            return new Recorded(all, objects, keyChain(store));
+        }
+    }
+
+    /** A damaged record must not prevent a backup. */
+    private static Optional<KeyChain> keyChain(Store store) {
+        try {
+            return new KeyRows(store.accounts().registry(), MasterKeys.NONE, new SecureRandom())
+                    .chain();
+        } catch (MailException failure) {
+            failure.rethrowUnless(MailError.CORRUPTION);
+            return Optional.empty();
         }
     }
 
@@ -292,6 +309,7 @@ public final class ClusterBackup {
         if (now.returns() != beginning.returns()) {
             throw returning();
         }
+        MasterKeysFile.extend(directory, now.keys());
         now.objects()
                 .flatMap(it -> it.restorableUntil(plan.begun()))
                 .ifPresent(it -> BackupExpiry.write(directory, it));

@@ -3,7 +3,9 @@ package io.culver.standalone.backup;
 import io.culver.file.PrivateFiles;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.model.LoginName;
+import io.culver.node.admin.encryption.EncryptionStart;
 import io.culver.node.feature.backup.RestoredStore;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
@@ -32,6 +34,7 @@ public final class ClusterRestore {
     private static final int LOADERS = 4;
 
     private final CassandraConfig config;
+    private final EncryptionConfig encryption;
     private final Path directory;
     private final String loader;
     private final Progress progress;
@@ -52,7 +55,12 @@ public final class ClusterRestore {
      * @param loader the program {@code sstableloader} with its options, as a line of the shell
      */
     public ClusterRestore(
-            CassandraConfig config, Path directory, String loader, Progress progress) {
+            CassandraConfig config,
+            EncryptionConfig encryption,
+            Path directory,
+            String loader,
+            Progress progress) {
+        this.encryption = encryption;
         this.config = config;
         this.directory = directory;
         this.loader = loader;
@@ -69,13 +77,15 @@ public final class ClusterRestore {
             throws IOException, InterruptedException {
         Manifest manifest = Manifest.of(directory);
         Plan plan = manifest.plan();
+        MasterKeysFile.requireKeys(directory, encryption);
         BackupFiles files = BackupFiles.of(manifest, directory);
         checkCluster(manifest, cluster);
         Optional<ReadingNodes> nodes = remote.map(it -> ReadingNodes.of(config, it, progress));
         checkLoaderAndFiles(manifest, files, nodes);
         checkCluster(manifest, cluster); // that may have taken hours
 
-        CassandraStore.Restoring target = CassandraStore.openToRestore(config, plan.id());
+        CassandraStore.Restoring target =
+                CassandraStore.openToRestore(config, encryption, plan.id());
         var count = new Count();
         try (Store store = target.store();
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -89,6 +99,8 @@ public final class ClusterRestore {
             if (ClusterSurvey.hasHolds(plan.schema())) {
                 store.positions().markHolds();
             }
+            // Marks an encrypted keyspace before an earlier version can open it.
+            EncryptionStart.run(store, false, plan.begun(), new SecureRandom());
             progress.step("checking the names of all accounts");
             new RestoredStore(
                             store,

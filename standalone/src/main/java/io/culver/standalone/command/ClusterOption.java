@@ -1,5 +1,6 @@
 package io.culver.standalone.command;
 
+import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.node.feature.bucket.access.ObjectsConfig;
 import io.culver.standalone.config.ConfigFile;
 import io.culver.standalone.config.ConfigurationException;
@@ -39,6 +40,12 @@ final class ClusterOption {
     Optional<ObjectsConfig> objects() throws IOException {
         try (Settings settings = Settings.of(values())) {
             return Buckets.open(settings.objects(), Clock.systemUTC());
+        }
+    }
+
+    EncryptionConfig encryption() throws IOException {
+        try (Settings settings = Settings.of(values())) {
+            return Stores.encryption(settings, Clock.systemUTC());
         }
     }
 

@@ -6,6 +6,7 @@ import io.culver.model.sieve.ScriptText;
 import io.culver.node.admin.account.SetPassword;
 import io.culver.node.admin.cluster.CheckCluster;
 import io.culver.node.admin.cluster.Health;
+import io.culver.node.admin.encryption.SafeCopy;
 import io.culver.node.admin.sieve.CheckScript;
 import io.culver.node.feature.standby.RescueSite;
 import io.culver.node.frame.api.Argument;
@@ -24,12 +25,14 @@ import io.culver.node.frame.file.DeleteFile;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ScriptFiles;
+import io.culver.storage.codec.SealingKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -55,6 +58,8 @@ import picocli.CommandLine.ParameterException;
 final class OperationCommand implements Callable<Integer>, Output {
     private static final StoredFile UNSENT = new StoredFile("0".repeat(64));
 
+    private static final int KEY_FILE_OCTETS = 64 * 1024;
+
     private final OperationType type;
     private final CommandSpec spec;
 
@@ -66,6 +71,8 @@ final class OperationCommand implements Callable<Integer>, Output {
 
     /** By the names of their files: a pipe can be read only once. */
     private final Map<String, ScriptText> scripts = new HashMap<>();
+
+    private final Map<String, SafeCopy> safeCopies = new HashMap<>();
 
     private final PasswordOption password = new PasswordOption();
 
@@ -317,9 +324,28 @@ final class OperationCommand implements Callable<Integer>, Output {
         }
     }
 
+    /** The keys stay in this process, and are not copied to any file. */
+    private static SafeCopy safeCopy(Path file) {
+        try (InputStream in = StandardStreams.open(file)) {
+            String text = new String(in.readNBytes(KEY_FILE_OCTETS), StandardCharsets.ISO_8859_1);
+            return SafeCopy.of(SealingKeys.parse(text.lines().toList(), new SecureRandom()));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(ErrorText.of(e), e);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "--safe-copy: "
+                            + file
+                            + " does not have keys of 32 octets in base64, one in each line",
+                    e);
+        }
+    }
+
     private Object parse(Field field, String text) {
         if (field.type() == ScriptText.class) {
             return scripts.computeIfAbsent(text, it -> script(Path.of(it)));
+        }
+        if (field.type() == SafeCopy.class) {
+            return safeCopies.computeIfAbsent(text, it -> safeCopy(Path.of(it)));
         }
         String name =
                 field.argument().option().isEmpty() ? label(field) : field.argument().option();

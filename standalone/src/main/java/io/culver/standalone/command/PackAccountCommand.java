@@ -131,7 +131,7 @@ final class PackAccountCommand implements Callable<Integer> {
         Path pack = StandardStreams.isOutput(file) ? StandardStreams.temporary("pack") : file;
         long damaged;
         try {
-            damaged = source.pack(account.login(), pack, count, objects);
+            damaged = source.pack(account.login(), pack, count, objects, cluster.encryption());
             if (StandardStreams.isOutput(file)) {
                 StandardStreams.write(file, spec, it -> Files.copy(pack, it));
             }

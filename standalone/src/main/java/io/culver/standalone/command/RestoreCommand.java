@@ -69,7 +69,8 @@ public final class RestoreCommand implements Callable<Integer> {
                 Optional.ofNullable(remote).map(it -> new NodeCommands(it, "nodetool", "", atOnce));
         Path backup = new SharedStorage(directory, progress).newestOrItself();
         ClusterRestore.Result result =
-                new ClusterRestore(cluster.require(), backup, loader, progress)
+                new ClusterRestore(
+                                cluster.require(), cluster.encryption(), backup, loader, progress)
                         .run(Optional.ofNullable(origin), nodes);
         PrintWriter out = spec.commandLine().getOut();
         out.println(

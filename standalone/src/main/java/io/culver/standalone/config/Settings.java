@@ -135,6 +135,10 @@ public final class Settings implements AutoCloseable {
         return bound(Pop3Settings.class);
     }
 
+    public EncryptionSettings encryption() {
+        return bound(EncryptionSettings.class);
+    }
+
     public HoldSettings holds() {
         return bound(HoldSettings.class);
     }

@@ -19,6 +19,7 @@ import io.culver.node.MailboxNode;
 import io.culver.node.NodeSettings;
 import io.culver.node.admin.account.RetentionRange;
 import io.culver.node.admin.cluster.HealthCheck;
+import io.culver.node.admin.encryption.EncryptionStart;
 import io.culver.node.admin.keys.KeyFile;
 import io.culver.node.admin.keys.KeyRecord;
 import io.culver.node.admin.sieve.RelaySetting;
@@ -44,6 +45,7 @@ import io.grpc.ServerCredentials;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -173,28 +175,37 @@ final class MailboxRole {
         objects.ifPresent(it -> it.buckets().forEach(closers::add));
         MailboxServiceConfig config = config();
         NodeSettings ofTopics = ofTopics();
-        Store store = closers.add(Stores.open(settings, tracing.telemetry(), process.meters()));
+        Store store =
+                closers.add(
+                        Stores.open(
+                                settings, process.clock(), tracing.telemetry(), process.meters()));
 
         Registry registry = store.accounts().registry();
         KeyRecord.watch(registry, KeyFile.CREDENTIALS, config.accounts().credentialKeys());
         objects.ifPresent(it -> KeyRecord.watch(registry, KeyFile.OBJECTS, it.keys()));
         IdentitySources identities = Identities.of(settings, process.clock(), closers);
         Supplier<MailboxNode> node =
-                () ->
-                        MailboxNode.open(
-                                config,
-                                ofTopics,
-                                store,
-                                objects,
-                                search,
-                                identities,
-                                NodeEnvironment.of(
-                                        peers,
-                                        process.clock(),
-                                        process.random(),
-                                        process.meters(),
-                                        tracing.tracer()),
-                                surroundings);
+                () -> {
+                    EncryptionStart.run(
+                            store,
+                            settings.encryption().encryptNewStore(),
+                            process.clock().instant(),
+                            new SecureRandom());
+                    return MailboxNode.open(
+                            config,
+                            ofTopics,
+                            store,
+                            objects,
+                            search,
+                            identities,
+                            NodeEnvironment.of(
+                                    peers,
+                                    process.clock(),
+                                    process.random(),
+                                    process.meters(),
+                                    tracing.tracer()),
+                            surroundings);
+                };
         // A failure of the local disk does not pass by itself.
         return StoreKind.parse(settings.server().store()) == StoreKind.CASSANDRA
                 ? StoreWait.read(process.meters(), node)

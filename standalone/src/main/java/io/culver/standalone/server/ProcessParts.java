@@ -126,6 +126,9 @@ final class ProcessParts {
     void warmUp() {
         if (settings.server().warmUp() && role() != Role.ALL) {
             WarmUp.run();
+            if (!settings.encryption().masterKeys().isEmpty()) {
+                WarmUp.warmCipher();
+            }
         }
     }
 

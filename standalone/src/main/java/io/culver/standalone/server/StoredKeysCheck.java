@@ -1,5 +1,8 @@
 package io.culver.standalone.server;
 
+import io.culver.mailbox.store.encryption.KeyCodec;
+import io.culver.mailbox.store.encryption.KeyRows;
+import io.culver.node.admin.encryption.EncryptionStart;
 import io.culver.node.admin.keys.KeyFile;
 import io.culver.node.admin.keys.KeyRecord;
 import io.culver.standalone.config.ConfigurationException;
@@ -7,6 +10,7 @@ import io.culver.standalone.config.Settings;
 import io.culver.storage.UnreachableStoreException;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +46,14 @@ public final class StoredKeysCheck {
                     requireAll(
                             KeyRecord.of(cluster.registryValue(KeyRecord.SECTION, KeyRecord.NAME)),
                             settings);
+                    List<String> masters =
+                            cluster.registryValue(KeyRows.CHAIN_SECTION, KeyRows.CHAIN)
+                                    .map(it -> KeyCodec.decodeChain(it).needed())
+                                    .orElse(List.of());
+                    EncryptionStart.requireAll(
+                            masters,
+                            Stores.encryption(settings, Clock.systemUTC()).keys().inFile(),
+                            "the store");
                     return "no key that the store has recorded is missing";
                 } catch (UnreachableStoreException away) {
                     if (attempt == ATTEMPTS) {

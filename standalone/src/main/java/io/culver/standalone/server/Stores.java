@@ -3,21 +3,27 @@ package io.culver.standalone.server;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
+import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.DataSize;
+import io.culver.node.NodeCatalogue;
 import io.culver.standalone.config.CassandraSettings;
 import io.culver.standalone.config.ConfigurationException;
+import io.culver.standalone.config.EncryptionSettings;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.config.StoreKind;
 import io.culver.storage.UnreachableStoreException;
 import io.culver.storage.cassandra.AcceptedRisks;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
+import io.culver.storage.codec.MasterKeys;
 import io.culver.storage.embedded.EmbeddedConfig;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,17 +58,45 @@ public final class Stores {
                 : Optional.empty();
     }
 
-    static Store open(Settings settings, OpenTelemetry telemetry, MeterRegistry meters) {
+    /** Reads the master keys, if this configuration has any. */
+    public static EncryptionConfig encryption(Settings settings, Clock clock) {
+        EncryptionSettings own = settings.encryption();
+        var keys = new MasterKeys(() -> KeyFiles.read(MasterKeys.SETTING, own.masterKeys()));
+        if (keys.isEmpty() && (own.encryptNewStore() || !own.masterKeys().isEmpty())) {
+            throw new ConfigurationException(
+                    MasterKeys.SETTING
+                            + (own.masterKeys().isEmpty()
+                                    ? " must be set for culver.mailbox.encrypt-new-store"
+                                    : ": " + own.masterKeys() + " is empty"));
+        }
+        if (own.delay().isNegative()) {
+            throw new ConfigurationException(
+                    "culver.cassandra.encryption-delay is " + own.delay() + ": give 0s or more");
+        }
+        // The backup of an embedded store is of one moment.
+        boolean isCassandra = StoreKind.parse(settings.server().store()) == StoreKind.CASSANDRA;
+        return new EncryptionConfig(
+                keys,
+                NodeCatalogue.ALL.sections(),
+                isCassandra ? own.delay() : Duration.ZERO,
+                clock,
+                new SecureRandom());
+    }
+
+    static Store open(
+            Settings settings, Clock clock, OpenTelemetry telemetry, MeterRegistry meters) {
+        EncryptionConfig encryption = encryption(settings, clock);
         return switch (StoreKind.parse(settings.server().store())) {
-            case EMBEDDED -> embedded(settings);
+            case EMBEDDED -> embedded(settings, encryption);
             case CASSANDRA -> {
                 CassandraConfig config = config(settings.cassandra());
                 if (settings.cassandra().awaitRestore()) {
                     var _ = StoreWait.open(() -> requireRestored(config));
                 }
-                yield StoreWait.open(() -> CassandraStore.openToServe(config, telemetry, meters));
+                yield StoreWait.open(
+                        () -> CassandraStore.openToServe(config, encryption, telemetry, meters));
             }
-            case MEMORY -> MemoryStore.open();
+            case MEMORY -> MemoryStore.open(encryption);
         };
     }
 
@@ -80,7 +114,7 @@ public final class Stores {
         }
     }
 
-    private static Store embedded(Settings settings) {
+    private static Store embedded(Settings settings, EncryptionConfig encryption) {
         DataSize cache = DataSize.ofMebibytes(settings.embedded().cacheMebibytes());
         Path folder = Path.of(settings.server().data()).resolve("store");
         EmbeddedConfig defaults = EmbeddedConfig.in(folder);
@@ -90,7 +124,8 @@ public final class Stores {
                         cache,
                         defaults.writeBuffers(),
                         settings.embedded().upgradeFormat(),
-                        scrubInterval(settings)));
+                        scrubInterval(settings)),
+                encryption);
     }
 
     private static Duration scrubInterval(Settings settings) {

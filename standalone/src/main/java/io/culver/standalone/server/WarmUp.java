@@ -1,13 +1,16 @@
 package io.culver.standalone.server;
 
 import io.culver.model.LoginName;
+import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.proto.log.AuditLine;
 import io.culver.sample.MailGenerator;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
+import io.culver.storage.codec.SealingKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -31,6 +34,8 @@ public final class WarmUp {
     private static final int ROUNDS = 3;
 
     private static final int MESSAGES = 5;
+    private static final int CIPHER_ROUNDS = 10_000;
+    private static final int CIPHER_OCTETS = 1024;
 
     private static final List<String> COMMANDS =
             List.of(
@@ -62,6 +67,17 @@ public final class WarmUp {
             }
         } catch (IOException | RuntimeException failure) {
             log.atWarn().setCause(failure).log("Warm-up failed; the first requests will be slow");
+        }
+    }
+
+    /** The JVM uses the processor's instructions for AES only in code that it has compiled. */
+    static void warmCipher() {
+        var random = new SplittableRandom(ROUNDS);
+        var key = new SealingKey(new byte[SealingKey.OCTETS]);
+        byte[] value = new byte[CIPHER_OCTETS];
+        for (int i = 0; i < CIPHER_ROUNDS; i++) {
+            Octets sealed = key.seal(ByteBuffer.wrap(value), new byte[1], random);
+            var _ = key.open(sealed, 0, sealed.size(), new byte[1]);
         }
     }
 

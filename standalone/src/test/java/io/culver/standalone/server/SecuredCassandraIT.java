@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -224,7 +225,8 @@ class SecuredCassandraIT {
         Map<String, Object> keys = cassandra.settings();
         changes.forEach((key, value) -> keys.put("culver.cassandra." + key, value));
         try (Settings settings = Settings.of(keys)) {
-            return Stores.open(settings, OpenTelemetry.noop(), new SimpleMeterRegistry());
+            return Stores.open(
+                    settings, Clock.systemUTC(), OpenTelemetry.noop(), new SimpleMeterRegistry());
         }
     }
 }

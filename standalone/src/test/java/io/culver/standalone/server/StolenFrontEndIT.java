@@ -265,7 +265,11 @@ class StolenFrontEndIT {
         var identity = new Identity(ada, new LoginName(ADA), Identity.PASSWORD);
         try (Settings settings = Settings.of(cassandra.settings());
                 Store store =
-                        Stores.open(settings, OpenTelemetry.noop(), new SimpleMeterRegistry())) {
+                        Stores.open(
+                                settings,
+                                Clock.systemUTC(),
+                                OpenTelemetry.noop(),
+                                new SimpleMeterRegistry())) {
             return new Grants(
                             store.accounts().grants(),
                             Clock.fixed(past, ZoneOffset.UTC),

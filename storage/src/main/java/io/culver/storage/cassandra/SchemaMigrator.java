@@ -73,6 +73,9 @@ final class SchemaMigrator {
      */
     static final int HAS_HOLDS = 7;
 
+    /** Recorded once the keyspace is encrypted. Rows 5 to 7 then stay, too. */
+    static final int IS_ENCRYPTED = 8;
+
     private static final int FIRST_ADDITION = 1_001;
 
     /**
@@ -137,7 +140,7 @@ final class SchemaMigrator {
                     "A backup is being restored into Cassandra keyspace %s: wait for culver restore, or run it again"
                             .formatted(config.keyspace()));
         }
-        if (versions.find(HAS_HOLDS + 1).isPresent()) {
+        if (versions.find(IS_ENCRYPTED + 1).isPresent()) {
             throw new UnusableStoreException(
                     "Cassandra keyspace %s was upgraded by a newer version of Culver: run that version"
                             .formatted(config.keyspace()));
@@ -158,7 +161,7 @@ final class SchemaMigrator {
 
     /** Whether this version of Culver knows a recorded version. */
     static boolean isKnown(int version) {
-        return (version >= 1 && version <= HAS_HOLDS)
+        return (version >= 1 && version <= IS_ENCRYPTED)
                 || (version >= FIRST_ADDITION && version < FIRST_ADDITION + ADDITIONS.size())
                 || version == JOINS_SMALL_MESSAGES
                 || version == RESTORING;

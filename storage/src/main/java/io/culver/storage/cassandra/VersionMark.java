@@ -48,6 +48,12 @@ public final class VersionMark implements NeedsBucket {
         ofSite(client).set(true);
     }
 
+    /** Each earlier version looks only for the row after the last one that it knows. */
+    public static void markEncrypted(CqlClient client) {
+        markHolds(client);
+        new VersionMark(client, SchemaMigrator.IS_ENCRYPTED).set(true);
+    }
+
     public static VersionMark ofHolds(CqlClient client) {
         return new VersionMark(client, SchemaMigrator.HAS_HOLDS);
     }

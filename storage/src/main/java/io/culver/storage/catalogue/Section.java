@@ -2,6 +2,8 @@ package io.culver.storage.catalogue;
 
 import io.culver.model.AccountId;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -20,6 +22,18 @@ public final class Section {
     /** The key of sections that have one row for each account. */
     public static final String ACCOUNT_ID = "account id";
 
+    /** What encrypts the values of a section in an encrypted store. */
+    public enum Key {
+        NONE,
+        /** The data key of the row's account, or that of the installation. */
+        DATA_KEY,
+        /**
+         * The active master key: for rows that last for days and can be about any account, so that
+         * they are shredded with that key.
+         */
+        MASTER_KEY
+    }
+
     private static final Pattern PART = Pattern.compile("[A-Z]+");
     private static final int SLICES = 1_024;
 
@@ -28,6 +42,7 @@ public final class Section {
     private final String content;
     private final Bound bound;
     private final Fate fate;
+    private final Key encryption;
     private final List<String> parts;
 
     /** The texts before, between and after the parts. */
@@ -43,6 +58,12 @@ public final class Section {
      * @param content in words. A move prints them if it cannot carry the rows
      */
     public Section(String form, String key, String content, Bound bound, Fate fate) {
+        this(form, key, content, bound, fate, Key.NONE);
+    }
+
+    private Section(
+            String form, String key, String content, Bound bound, Fate fate, Key encryption) {
+        this.encryption = encryption;
         this.form = form;
         this.key = key;
         this.content = content;
@@ -62,6 +83,32 @@ public final class Section {
         if (fate.erasure().equals(Erasure.WITH_DOMAIN) && !parts.equals(List.of("DOMAIN"))) {
             throw new IllegalArgumentException("a domain's name does not find its rows of " + form);
         }
+    }
+
+    /**
+     * The same for values that can have words of mail, folders or scripts. The choice is a stored
+     * format.
+     */
+    public Section encryptedWith(Key other) {
+        return new Section(form, key, content, bound, fate, other);
+    }
+
+    public Key encryption() {
+        return encryption;
+    }
+
+    /** The account that a stored row belongs to, if its key names one. */
+    public Optional<AccountId> accountOf(String section, String name) {
+        if (!isFoundByAccount()) {
+            return Optional.empty();
+        }
+        String id =
+                isOfOneAccount()
+                        ? section.substring(
+                                fixed.getFirst().length(),
+                                section.length() - fixed.getLast().length())
+                        : name;
+        return Optional.of(new AccountId(UUID.fromString(id)));
     }
 
     private static boolean needsAccount(Fate fate) {

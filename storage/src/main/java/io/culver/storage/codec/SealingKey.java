@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
+import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -23,6 +24,7 @@ public final class SealingKey {
 
     private static final int NONCE_OCTETS = 12;
     private static final int TAG_OCTETS = 16;
+    private static final byte[] NONCES = "nonces".getBytes(StandardCharsets.US_ASCII);
 
     /** By how much sealing makes a value larger. */
     public static final int OVERHEAD = NONCE_OCTETS + TAG_OCTETS;
@@ -63,6 +65,22 @@ public final class SealingKey {
     public Octets seal(ByteBuffer value, byte[] place, RandomGenerator random) {
         byte[] nonce = new byte[NONCE_OCTETS];
         random.nextBytes(nonce);
+        return seal(value, place, nonce);
+    }
+
+    /**
+     * As {@link #seal}, but equal values in one place have equal results: the nonce is a keyed hash
+     * of both.
+     */
+    public Octets sealRepeatably(ByteBuffer value, byte[] place) {
+        Mac hash = Sha256.hmac(derive(NONCES).key.getEncoded());
+        hash.update(ByteBuffer.allocate(Integer.BYTES).putInt(place.length).array());
+        hash.update(place);
+        hash.update(value.duplicate());
+        return seal(value, place, Arrays.copyOf(hash.doFinal(), NONCE_OCTETS));
+    }
+
+    private Octets seal(ByteBuffer value, byte[] place, byte[] nonce) {
         ByteBuffer sealed = ByteBuffer.allocate(value.remaining() + OVERHEAD).put(nonce);
         try {
             cipher(Cipher.ENCRYPT_MODE, nonce, place).doFinal(value, sealed);

@@ -44,6 +44,10 @@ public final class SealingKeys {
         return parse(List.of(), new SecureRandom());
     }
 
+    List<SealingKey> all() {
+        return keys;
+    }
+
     /** In the order of the keys. */
     public List<String> fingerprints() {
         return keys.stream().map(SealingKey::fingerprint).toList();

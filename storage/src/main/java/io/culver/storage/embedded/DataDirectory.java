@@ -36,7 +36,10 @@ final class DataDirectory {
     /** Added to any of these once an account has been under legal hold. */
     private static final int WITH_HOLDS = 8;
 
-    private static final int HIGHEST = FORMAT + WITH_BUCKET + AS_SITE + WITH_HOLDS;
+    /** Added to any of these once the store is encrypted. */
+    private static final int ENCRYPTED = 16;
+
+    private static final int HIGHEST = FORMAT + WITH_BUCKET + AS_SITE + WITH_HOLDS + ENCRYPTED;
 
     private static final String PREFIX = "culver-store ";
 
@@ -89,6 +92,14 @@ final class DataDirectory {
         add(directory, WITH_HOLDS);
     }
 
+    static boolean isEncrypted(Path directory) throws IOException {
+        return has(directory, ENCRYPTED);
+    }
+
+    static void markEncrypted(Path directory) throws IOException {
+        add(directory, ENCRYPTED);
+    }
+
     private static boolean has(Path directory, int mark) throws IOException {
         return Files.exists(directory.resolve("FORMAT"))
                 && ((number(directory) - EARLIEST) & mark) != 0;
@@ -113,7 +124,8 @@ final class DataDirectory {
                 (isLatest ? FORMAT : EARLIEST)
                         + (needsBucket ? WITH_BUCKET : 0)
                         + (isSite(directory) ? AS_SITE : 0)
-                        + (hasHolds(directory) ? WITH_HOLDS : 0);
+                        + (hasHolds(directory) ? WITH_HOLDS : 0)
+                        + (isEncrypted(directory) ? ENCRYPTED : 0);
         PrivateFiles.write(directory.resolve("FORMAT"), PREFIX + format + "\n");
     }
 

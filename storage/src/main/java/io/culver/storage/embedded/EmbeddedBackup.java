@@ -53,6 +53,9 @@ public final class EmbeddedBackup implements StoreBackup {
             if (marks.hasHolds()) {
                 DataDirectory.markHolds(part);
             }
+            if (marks.isEncrypted()) {
+                DataDirectory.markEncrypted(part);
+            }
             PrivateFiles.write(part.resolve(Recovery.BACKUP), "");
             DurableFiles.rename(part, directory);
         } catch (IOException e) {

@@ -65,4 +65,16 @@ public final class FormatMarks implements NeedsBucket {
             throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be written");
         }
     }
+
+    boolean isEncrypted() throws IOException {
+        return DataDirectory.isEncrypted(directory);
+    }
+
+    public synchronized void markEncrypted() {
+        try {
+            DataDirectory.markEncrypted(directory);
+        } catch (IOException e) {
+            throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be written");
+        }
+    }
 }

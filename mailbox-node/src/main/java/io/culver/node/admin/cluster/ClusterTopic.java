@@ -6,7 +6,6 @@ import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.watch.Watches;
-import io.culver.node.admin.keys.KeyTopic;
 import io.culver.node.admin.lastbackup.LastBackup;
 import io.culver.node.feature.bucket.BucketTopic;
 import io.culver.node.feature.bucket.ObjectCommands;
@@ -59,7 +58,7 @@ public record ClusterTopic(
             BucketTopic objects,
             BooleanSupplier isStandby,
             Supplier<List<String>> slowWebhooks,
-            KeyTopic keys) {
+            Supplier<List<String>> missingKeys) {
         return new ClusterTopic(
                 core.node().peers(),
                 core.watches(),
@@ -78,7 +77,8 @@ public record ClusterTopic(
                         .blobs()
                         .compaction()
                         .map(it -> new UntunedTables(it, core.node().meters())),
-                healthOf(core, process, objects.configured(), isStandby, slowWebhooks, keys));
+                healthOf(
+                        core, process, objects.configured(), isStandby, slowWebhooks, missingKeys));
     }
 
     @Override
@@ -92,7 +92,7 @@ public record ClusterTopic(
             Optional<ObjectCommands> objects,
             BooleanSupplier isStandby,
             Supplier<List<String>> slowWebhooks,
-            KeyTopic keys) {
+            Supplier<List<String>> missingKeys) {
         Clock clock = core.node().clock();
         AccountDirectory directory = core.accounts().store().directory();
         var probe = new StoreProbe(it -> directory.findQuickly(it), core.threads());
@@ -103,7 +103,7 @@ public record ClusterTopic(
                         () -> objects.map(ObjectCommands::slow).orElse(List.of()),
                         core.accounts()::hasLdapFailed,
                         () -> slowServers(core, slowWebhooks.get()),
-                        keys::missing);
+                        missingKeys);
         var check =
                 new HealthCheck(
                         symptoms,

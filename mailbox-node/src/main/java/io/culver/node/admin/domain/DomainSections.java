@@ -22,11 +22,13 @@ public final class DomainSections {
 
     static final Section AUDIT =
             new Section(
-                    "domain-audit @DOMAIN",
-                    "page",
-                    "the journal of what administrators have changed in 90 days",
-                    new Bound("401, as a ring", "a 25th of the lines that have expired"),
-                    Fate.ofDomain(SHIPPED, SKIPPED, Erasure.WITH_DOMAIN).onRename("old name"));
+                            "domain-audit @DOMAIN",
+                            "page",
+                            "the journal of what administrators have changed in 90 days",
+                            new Bound("401, as a ring", "a 25th of the lines that have expired"),
+                            Fate.ofDomain(SHIPPED, SKIPPED, Erasure.WITH_DOMAIN)
+                                    .onRename("old name"))
+                    .encryptedWith(Section.Key.DATA_KEY);
 
     public static final List<Section> ALL = List.of(BRAND, AUDIT);
 

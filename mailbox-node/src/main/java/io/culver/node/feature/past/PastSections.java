@@ -25,11 +25,13 @@ public final class PastSections {
 
     static final Section UNDELIVERED =
             new Section(
-                    "undelivered-to ACCOUNT",
-                    "day",
-                    "the records of mail that never arrived",
-                    new Bound("one for each day of the retention, at most 367", "one a day"),
-                    Fate.ofAccount(LOCAL, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL));
+                            "undelivered-to ACCOUNT",
+                            "day",
+                            "the records of mail that never arrived",
+                            new Bound(
+                                    "one for each day of the retention, at most 367", "one a day"),
+                            Fate.ofAccount(LOCAL, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL))
+                    .encryptedWith(Section.Key.DATA_KEY);
 
     public static final List<Section> ALL = List.of(WITH_UNDELIVERED, UNDELIVERED);
 

@@ -23,7 +23,11 @@ import io.culver.node.frame.api.StoredFile;
 public record FollowSite(
         @Argument(label = "HOST:PORT", text = "The primary's port for its standby.") String address,
         @Argument(option = "--invitation", label = "FILE", text = "What 'site add' has printed.")
-                StoredFile invitation)
+                StoredFile invitation,
+        @Argument(
+                        option = "--allow-plain",
+                        text = "Follows an encrypted primary although this store is not encrypted.")
+                boolean allowPlain)
         implements Operation<StandbyTopic, Operation.Done> {
     public FollowSite {
         OtherSite.requireAddress(address);
@@ -34,7 +38,7 @@ public record FollowSite(
         OtherSite.requireOperator(on.caller());
         Invitation read = OtherSite.read(on.topic(), invitation);
         return StandbyTopic.calling(() -> {
-            on.topic().standby().follow(address, read);
+            on.topic().standby().follow(address, read, allowPlain);
             return new Operation.Done();
         });
     }

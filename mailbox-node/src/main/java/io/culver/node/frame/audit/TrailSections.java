@@ -16,11 +16,12 @@ public final class TrailSections {
     /** No journal: the name dates from a rule for standbys of 0.4, and is stored. */
     static final Section DAYS =
             new Section(
-                    "journal-access ACCOUNT",
-                    "day, the latest first",
-                    "the history of access",
-                    new Bound("92", "one a day"),
-                    Fate.ofAccount(SHIPPED, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL));
+                            "journal-access ACCOUNT",
+                            "day, the latest first",
+                            "the history of access",
+                            new Bound("92", "one a day"),
+                            Fate.ofAccount(SHIPPED, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL))
+                    .encryptedWith(Section.Key.DATA_KEY);
 
     /** The lines that version 0.4 has written: at most 50 for each account. */
     static final Section OF_0_4 =

@@ -25,14 +25,15 @@ public final class FileSections {
 
     static final Section FILES =
             new Section(
-                    "file/HASH",
-                    "SHA-256 of the file's key",
-                    "name, size, owner, end; the octets are encrypted chunks in the blob store",
-                    new Bound(
-                            "a 1,024th of the files of two days",
-                            "below 1,000 up to 100,000 files a day"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("after two days"))
-                            .onRename("old name"));
+                            "file/HASH",
+                            "SHA-256 of the file's key",
+                            "name, size, owner, end; the octets are encrypted chunks in the blob store",
+                            new Bound(
+                                    "a 1,024th of the files of two days",
+                                    "below 1,000 up to 100,000 files a day"),
+                            Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("after two days"))
+                                    .onRename("old name"))
+                    .encryptedWith(Section.Key.MASTER_KEY);
 
     static final Section OWNED =
             new Section(

@@ -23,12 +23,16 @@ public final class TaskSections {
 
     static final Section TASKS =
             new Section(
-                    "task-NUMBER",
-                    "1,000 minus the rest of its number",
-                    "arguments, caller, progress, result; `NUMBER` is its number divided by 1,000",
-                    new Bound("1,000", "1,000"),
-                    Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("after seven days at most"))
-                            .onRename("old name"));
+                            "task-NUMBER",
+                            "1,000 minus the rest of its number",
+                            "arguments, caller, progress, result; `NUMBER` is its number divided by 1,000",
+                            new Bound("1,000", "1,000"),
+                            Fate.ofInstallation(
+                                            LOCAL,
+                                            SKIPPED,
+                                            Erasure.byTopic("after seven days at most"))
+                                    .onRename("old name"))
+                    .encryptedWith(Section.Key.MASTER_KEY);
 
     static final Section USER_QUEUES =
             new Section(

@@ -24,6 +24,7 @@ import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.mailbox.upkeep.VerifyAccount;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
@@ -91,7 +92,7 @@ class RestoredStoreIT {
 
     @BeforeAll
     static void open() {
-        target = CassandraStore.openToRestore(config, BACKUP);
+        target = CassandraStore.openToRestore(config, EncryptionConfig.NONE, BACKUP);
         session = SharedCassandra.connect(config);
     }
 
@@ -386,14 +387,16 @@ class RestoredStoreIT {
     @Test
     void noServiceUsesTheKeyspaceBeforeTheEnd() {
         CassandraConfig other = SharedCassandra.config("restored_at_last");
-        CassandraStore.openToRestore(other, BACKUP).store().close();
+        CassandraStore.openToRestore(other, EncryptionConfig.NONE, BACKUP).store().close();
         var refusal = assertThrows(UnusableStoreException.class, () -> SharedCassandra.open(other));
         assertTrue(
                 String.valueOf(refusal.getMessage()).contains("is being restored"),
                 refusal::getMessage);
         assertThrows(
                 UnusableStoreException.class,
-                () -> CassandraStore.openToRestore(other, UUID.randomUUID()));
+                () ->
+                        CassandraStore.openToRestore(
+                                other, EncryptionConfig.NONE, UUID.randomUUID()));
         try (var survey = new ClusterSurvey(other)) {
             assertEquals(Optional.of(BACKUP), survey.restoring());
             survey.finishRestore(BACKUP);

@@ -77,6 +77,7 @@ final class ModelMail implements MoverPorts {
         var content =
                 new ContentWriter(
                         store.blobs(),
+                        ACCOUNT,
                         new PendingWrites(Runnable::run),
                         ContentBlob.of(ACCOUNT, email),
                         size,

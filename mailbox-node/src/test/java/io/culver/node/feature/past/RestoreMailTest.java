@@ -318,6 +318,7 @@ class RestoreMailTest {
         var writer =
                 new ContentWriter(
                         rig.store().blobs(),
+                        OwnerRig.ACCOUNT,
                         writes,
                         new BlobId(new UUID(77, email.value())),
                         new DataSize(octets.length));

@@ -85,6 +85,7 @@ public interface Hook {
                         before(Registry.class, accounts.registry(), hook)),
                 it.backup(),
                 it.lostChanges(),
+                it.encryption(),
                 it.layout(),
                 it.onClose());
     }
@@ -113,6 +114,7 @@ public interface Hook {
                         accounts.registry()),
                 it.backup(),
                 it.lostChanges(),
+                it.encryption(),
                 it.layout(),
                 it.onClose());
     }

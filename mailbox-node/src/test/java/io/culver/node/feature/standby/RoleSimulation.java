@@ -243,7 +243,8 @@ final class RoleSimulation {
 
     private static void follow(Place standby, Place primary) {
         try {
-            standby.site.asStandby.follow(primary.address, primary.site.asPrimary.add("other"));
+            standby.site.asStandby.follow(
+                    primary.address, primary.site.asPrimary.add("other"), false);
         } finally {
             // An interrupted command may have changed the link.
             if (standby.site
@@ -288,7 +289,8 @@ final class RoleSimulation {
                 .here
                 .rows()
                 .updateStandbyReport(it ->
-                        new SiteRows.StandbyReport(it.passes(), clock.instant(), now, 0, true));
+                        new SiteRows.StandbyReport(
+                                it.passes(), clock.instant(), now, 0, true, false));
     }
 
     private void switchTo(Place standby) {

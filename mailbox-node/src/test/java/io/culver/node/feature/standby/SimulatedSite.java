@@ -201,7 +201,7 @@ final class SimulatedSite implements AutoCloseable {
 
     void follow(SimulatedSite primary, Invitation invitation) {
         addresses.put("other:1", primary);
-        asStandby.follow("other:1", invitation);
+        asStandby.follow("other:1", invitation, false);
     }
 
     /** As {@code site rescue}. Returns what has failed. */

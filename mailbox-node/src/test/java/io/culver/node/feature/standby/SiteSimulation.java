@@ -193,7 +193,8 @@ final class SiteSimulation {
                                                 .toList(),
                                         it.lag(),
                                         it.leftOut(),
-                                        it.obeysHolds()));
+                                        it.obeysHolds(),
+                                        it.isEncrypted()));
                     }
                     disturb(true);
                     Optional<Object> result = call.get();

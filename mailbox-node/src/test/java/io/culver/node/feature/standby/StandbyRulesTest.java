@@ -317,6 +317,7 @@ class StandbyRulesTest {
                                                                 it.time(),
                                                                 it.release() + 1,
                                                                 it.keyProbe(),
+                                                                false,
                                                                 false),
                                                         passes,
                                                         pending,

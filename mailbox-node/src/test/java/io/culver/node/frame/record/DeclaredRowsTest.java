@@ -64,6 +64,7 @@ class DeclaredRowsTest {
         expected.add(row("administrator-account", ADA)); // its topic deletes it
         expected.add(row("hold-000", ADA)); // only a release ends these
         expected.add(row("lingering-hold-000", ADA));
+        expected.add(row("data-key-000", ADA)); // only the retirement of its master key deletes it
         expected.add(row("intents/1", ADA)); // the erasure itself runs under it
         fill(ADA);
 

@@ -9,7 +9,10 @@ import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.NewContent;
 import io.culver.mailbox.store.SlimMetas;
 import io.culver.mailbox.store.ThreadLinks;
+import io.culver.mailbox.store.encryption.Place;
+import io.culver.mailbox.store.encryption.StoreCipher;
 import io.culver.model.AccountId;
+import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
@@ -41,6 +44,9 @@ final class CassandraMessageStore implements MessageStore {
     private final ThreadLinks threads;
     private final CassandraBlobStore blobs;
     private final Predicate<DataSize> isBesideMeta;
+    private final StoreCipher cipher;
+
+    /** Has plain metas. */
     private final RecentRows<Key> recent = new RecentRows<>(true);
 
     /**
@@ -51,11 +57,14 @@ final class CassandraMessageStore implements MessageStore {
             CqlClient client,
             MessageMetaTable metas,
             CassandraBlobStore blobs,
-            Predicate<DataSize> isBesideMeta) {
+            Predicate<DataSize> isBesideMeta,
+            StoreCipher cipher) {
         this.client = client;
+        this.cipher = cipher;
         this.metas = metas;
         this.slim = new SlimMetaTable(client);
-        this.moves = new CassandraSlimMetas(client, metas.prepareMoves(), slim.prepareMoves());
+        this.moves =
+                new CassandraSlimMetas(client, metas.prepareMoves(), slim.prepareMoves(), cipher);
         this.sortKeys = new SortKeysTable(client);
         this.threads = new ThreadLinkTable(client);
         this.blobs = blobs;
@@ -64,10 +73,34 @@ final class CassandraMessageStore implements MessageStore {
 
     private record Key(AccountId account, EmailId id) {}
 
+    /** The statements for a new content, and what is cached once they have run. */
+    private record Insertion(List<BoundStatement> statements, Runnable caching) {}
+
+    private Insertion insertion(AccountId account, NewContent content) {
+        EmailId id = content.email();
+        BlobId blob = content.meta().blob();
+        byte[] sealed = StoredMeta.seal(account, id, content.meta());
+        byte[] row = cipher.encrypt(Place.of(Place.Kind.META, account, id), sealed);
+        Octets keys =
+                cipher.encrypt(
+                        Place.of(Place.Kind.SORT_KEYS, account, id),
+                        SortKeysCodec.encode(account, id, content.meta()));
+        Optional<Octets> chunk =
+                content.chunk().map(it -> cipher.encrypt(Place.ofChunk(account, blob, 0), it));
+        BoundStatement ofMeta =
+                chunk.map(it -> metas.insertion(account, id, row, it))
+                        .orElseGet(() -> metas.insertion(account, id, row));
+        return new Insertion(
+                List.of(ofMeta, sortKeys.insertion(account, id, keys)),
+                () -> {
+                    recent.add(new Key(account, id), Octets.wrap(sealed));
+                    chunk.ifPresent(it -> blobs.written(blob, it));
+                });
+    }
+
     @Override
     public void put(AccountId account, EmailId id, MessageMeta meta) {
-        byte[] sealed = StoredMeta.seal(account, id, meta);
-        put(account, id, meta, sealed, metas.insertion(account, id, sealed));
+        put(account, new NewContent(id, meta, Optional.empty()));
     }
 
     @Override
@@ -77,44 +110,31 @@ final class CassandraMessageStore implements MessageStore {
 
     @Override
     public void put(AccountId account, EmailId id, MessageMeta meta, Octets chunk) {
-        byte[] sealed = StoredMeta.seal(account, id, meta);
-        put(account, id, meta, sealed, metas.insertion(account, id, sealed, chunk));
-        blobs.written(meta.blob(), chunk);
+        put(account, new NewContent(id, meta, Optional.of(chunk)));
     }
 
-    private void put(
-            AccountId account,
-            EmailId id,
-            MessageMeta meta,
-            byte[] sealed,
-            BoundStatement insertion) {
-        Octets keys = SortKeysCodec.encode(account, id, meta);
-        client.row(CqlClient.together(List.of(insertion, sortKeys.insertion(account, id, keys))));
-        recent.add(new Key(account, id), Octets.wrap(sealed));
+    @Override
+    public void put(AccountId account, NewContent content) {
+        Insertion insertion = insertion(account, content);
+        client.row(CqlClient.together(insertion.statements));
+        insertion.caching.run();
     }
 
     /** One mutation for each partition. An import is not cached: it would displace new mail. */
     @Override
     public void putAll(AccountId account, List<NewContent> contents, boolean isImport) {
-        Map<Key, Octets> sealedMetas = new HashMap<>();
+        List<Runnable> caching = new ArrayList<>();
         Map<Long, List<BoundStatement>> buckets = new HashMap<>();
         for (NewContent content : contents) {
-            EmailId id = content.email();
-            byte[] sealed = StoredMeta.seal(account, id, content.meta());
-            Octets keys = SortKeysCodec.encode(account, id, content.meta());
-            sealedMetas.put(new Key(account, id), Octets.wrap(sealed));
-            var rows = buckets.computeIfAbsent(MessageMetaTable.bucket(id), _ -> new ArrayList<>());
-            rows.add(
-                    content.chunk()
-                            .map(chunk -> metas.insertion(account, id, sealed, chunk))
-                            .orElseGet(() -> metas.insertion(account, id, sealed)));
-            rows.add(sortKeys.insertion(account, id, keys));
+            Insertion insertion = insertion(account, content);
+            caching.add(insertion.caching);
+            buckets.computeIfAbsent(
+                            MessageMetaTable.bucket(content.email()), _ -> new ArrayList<>())
+                    .addAll(insertion.statements);
         }
         client.all(buckets.values().stream().map(CqlClient::together).toList());
         if (!isImport) {
-            sealedMetas.forEach(recent::add);
-            contents.forEach(
-                    it -> it.chunk().ifPresent(chunk -> blobs.written(it.meta().blob(), chunk)));
+            caching.forEach(Runnable::run);
         }
     }
 
@@ -126,7 +146,8 @@ final class CassandraMessageStore implements MessageStore {
                 ids,
                 BATCH,
                 batch -> rows(account, batch),
-                batch -> slim.select(account, batch));
+                batch ->
+                        cipher.decrypt(Place.Kind.SLIM_META, account, slim.select(account, batch)));
     }
 
     private Map<EmailId, byte[]> rows(AccountId account, List<EmailId> ids) {
@@ -137,7 +158,7 @@ final class CassandraMessageStore implements MessageStore {
                     .ifPresentOrElse(row -> found.put(id, row.toArray()), () -> rest.add(id));
         }
         if (!rest.isEmpty()) {
-            found.putAll(metas.select(account, rest));
+            found.putAll(cipher.decrypt(Place.Kind.META, account, metas.select(account, rest)));
         }
         return found;
     }
@@ -169,13 +190,13 @@ final class CassandraMessageStore implements MessageStore {
     @Override
     public Map<EmailId, Octets> sortKeys(AccountId account, List<EmailId> ids) {
         CallSizes.checkIds(ids);
-        return sortKeys.select(account, ids);
+        return cipher.decryptSortKeys(account, sortKeys.select(account, ids));
     }
 
     @Override
     public void putSortKeys(AccountId account, Map<EmailId, Octets> keys) {
         CallSizes.checkIds(keys.keySet());
-        sortKeys.insert(account, keys);
+        sortKeys.insert(account, cipher.encryptSortKeys(account, keys));
     }
 
     @Override

@@ -3,8 +3,9 @@ package io.culver.mailbox.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.store.SlimMetas;
+import io.culver.mailbox.store.encryption.Place;
+import io.culver.mailbox.store.encryption.StoreCipher;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.Octets;
@@ -27,7 +28,8 @@ import java.util.function.Function;
  * deletion of a message wins over a move however late that arrives, and a late move never deletes
  * the result of the next one.
  */
-record CassandraSlimMetas(CqlClient client, Table whole, Table slim) implements SlimMetas {
+record CassandraSlimMetas(CqlClient client, Table whole, Table slim, StoreCipher cipher)
+        implements SlimMetas {
     /**
      * A mutation ends after this many octets: Cassandra bounds it, and a hostile meta has
      * megabytes.
@@ -56,7 +58,7 @@ record CassandraSlimMetas(CqlClient client, Table whole, Table slim) implements 
                 emails,
                 whole,
                 slim,
-                (email, row) -> StoredMeta.slimmed(account, email, row.shared()).map(Octets::wrap));
+                (email, row) -> cipher.slimmed(account, email, row.shared()).map(Octets::wrap));
     }
 
     @Override
@@ -66,7 +68,13 @@ record CassandraSlimMetas(CqlClient client, Table whole, Table slim) implements 
                 sealed.keySet(),
                 slim,
                 whole,
-                (email, _) -> Optional.ofNullable(sealed.get(email)));
+                (email, _) ->
+                        Optional.ofNullable(sealed.get(email))
+                                .map(it -> encryptWhole(account, email, it)));
+    }
+
+    private Octets encryptWhole(AccountId account, EmailId email, Octets meta) {
+        return cipher.encrypt(Place.of(Place.Kind.META, account, email), meta);
     }
 
     void move(

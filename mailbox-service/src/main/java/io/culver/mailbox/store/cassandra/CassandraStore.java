@@ -5,12 +5,15 @@ import io.culver.accounts.store.cassandra.CassandraAccountStore;
 import io.culver.accounts.store.cassandra.LoadedNames;
 import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.encryption.EncryptionConfig;
+import io.culver.mailbox.store.encryption.StoreCipher;
 import io.culver.model.DataSize;
 import io.culver.storage.LostChanges;
 import io.culver.storage.StoreBackup;
 import io.culver.storage.cassandra.CassandraCluster;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.CqlClient;
+import io.culver.storage.cassandra.VersionMark;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.UUID;
@@ -26,7 +29,17 @@ public final class CassandraStore {
     /** Opens the store, and fails as {@link CassandraCluster#open}. */
     public static Store open(
             CassandraConfig config, OpenTelemetry telemetry, MeterRegistry meters) {
-        return CassandraCluster.open(config, telemetry, meters, CassandraStore::storeOn);
+        return open(config, EncryptionConfig.NONE, telemetry, meters);
+    }
+
+    /** The same with the keys of an encrypted store. */
+    public static Store open(
+            CassandraConfig config,
+            EncryptionConfig encryption,
+            OpenTelemetry telemetry,
+            MeterRegistry meters) {
+        return CassandraCluster.open(
+                config, telemetry, meters, (client, joins) -> storeOn(client, joins, encryption));
     }
 
     /**
@@ -34,12 +47,18 @@ public final class CassandraStore {
      * nodes.
      */
     public static Store openToServe(
-            CassandraConfig config, OpenTelemetry telemetry, MeterRegistry meters) {
-        return CassandraCluster.open(config, telemetry, meters, CassandraStore::probedStoreOn);
+            CassandraConfig config,
+            EncryptionConfig encryption,
+            OpenTelemetry telemetry,
+            MeterRegistry meters) {
+        return CassandraCluster.open(
+                config,
+                telemetry,
+                meters,
+                (client, joins) -> probed(client, storeOn(client, joins, encryption)));
     }
 
-    private static Store probedStoreOn(CqlClient client, boolean joinsSmallMessages) {
-        Store store = storeOn(client, joinsSmallMessages);
+    private static Store probed(CqlClient client, Store store) {
         client.startProbes();
         return store;
     }
@@ -48,12 +67,12 @@ public final class CassandraStore {
     public record Restoring(Store store, LoadedRows rows) {}
 
     /** Opens the store as {@link CassandraCluster#openToRestore} does. */
-    public static Restoring openToRestore(CassandraConfig config, UUID backup) {
-        return CassandraCluster.openToRestore(config, backup, CassandraStore::restoringOn);
-    }
-
-    private static Restoring restoringOn(CqlClient client, boolean joinsSmallMessages) {
-        return new Restoring(storeOn(client, joinsSmallMessages), loadedRows(client));
+    public static Restoring openToRestore(
+            CassandraConfig config, EncryptionConfig encryption, UUID backup) {
+        Store store =
+                CassandraCluster.openToRestore(
+                        config, backup, (client, joins) -> storeOn(client, joins, encryption));
+        return new Restoring(store, store.accountLog().loadedRows().orElseThrow());
     }
 
     private static LoadedRows loadedRows(CqlClient client) {
@@ -63,6 +82,11 @@ public final class CassandraStore {
 
     /** The store on a keyspace that was opened before. */
     public static Store storeOn(CqlClient client, boolean joinsSmallMessages) {
+        return storeOn(client, joinsSmallMessages, EncryptionConfig.NONE);
+    }
+
+    private static Store storeOn(
+            CqlClient client, boolean joinsSmallMessages, EncryptionConfig encryption) {
         var metas = new MessageMetaTable(client);
         Predicate<DataSize> isBesideMeta =
                 size -> joinsSmallMessages && size.octets() <= SMALL_OCTETS;
@@ -71,21 +95,31 @@ public final class CassandraStore {
         UUID randomId = client.readRandomId();
         AccountStore accounts = CassandraAccountStore.on(client);
         var times = new SettingTimes(accounts.registry(), client::timestamp);
-        return new Store(
-                new CassandraAccountLog(new AccountLogTable(client), () -> loadedRows(client)),
-                new CassandraSnapshotStore(new AccountObjectTable(client)),
-                new CassandraMessageStore(client, metas, blobs, isBesideMeta),
-                blobs,
-                new IndexManifestTable(client),
-                new ParcelTable(client),
-                new RetentionTable(client, times),
-                new UidlTable(client, times),
-                new ExpiryTable(client, times),
-                new LogPositionTable(client),
-                accounts,
-                StoreBackup.NONE,
-                LostChanges.NONE,
-                () -> client.layout(id, randomId),
-                client::close);
+        var logs = new CassandraAccountLog(new AccountLogTable(client), () -> loadedRows(client));
+        var objects = new CassandraSnapshotStore(new AccountObjectTable(client));
+        var cipher =
+                new StoreCipher(
+                        encryption,
+                        accounts.registry(),
+                        logs,
+                        objects,
+                        () -> VersionMark.markEncrypted(client));
+        return cipher.above(
+                new Store(
+                        logs,
+                        objects,
+                        new CassandraMessageStore(client, metas, blobs, isBesideMeta, cipher),
+                        blobs,
+                        new IndexManifestTable(client),
+                        new ParcelTable(client),
+                        new RetentionTable(client, times),
+                        new UidlTable(client, times),
+                        new ExpiryTable(client, times),
+                        new LogPositionTable(client),
+                        accounts,
+                        StoreBackup.NONE,
+                        LostChanges.NONE,
+                        () -> client.layout(id, randomId),
+                        client::close));
     }
 }

@@ -7,6 +7,8 @@ import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.NewContent;
 import io.culver.mailbox.store.ThreadLinks;
+import io.culver.mailbox.store.encryption.Place;
+import io.culver.mailbox.store.encryption.StoreCipher;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
@@ -49,8 +51,10 @@ final class EmbeddedMessageStore implements MessageStore {
     private final Database database;
     private final EmbeddedBlobStore blobs;
     private final SmallMessages small;
+    private final StoreCipher cipher;
 
-    EmbeddedMessageStore(Database database, EmbeddedBlobStore blobs) {
+    EmbeddedMessageStore(Database database, EmbeddedBlobStore blobs, StoreCipher cipher) {
+        this.cipher = cipher;
         this.database = database;
         this.blobs = blobs;
         this.small = new SmallMessages(database);
@@ -60,15 +64,35 @@ final class EmbeddedMessageStore implements MessageStore {
     public void put(AccountId account, EmailId id, MessageMeta meta) {
         requireRoom(account, id, meta);
         byte[] stored = StoredMeta.seal(account, id, meta);
-        byte[] sortKeys = SortKeysCodec.encode(account, id, meta).toArray();
-        database.putUnsynced(ColumnFamily.META, key(account, id), stored);
+        byte[] sortKeys = sortKeysRow(account, id, meta);
+        database.putUnsynced(ColumnFamily.META, key(account, id), metaRow(account, id, stored));
         database.putUnsynced(ColumnFamily.DEFAULT, sortKeysKey(account, id.value()), sortKeys);
         if (database.hasLatestFormat()) {
             database.putUnsynced(
                     ColumnFamily.DEFAULT,
                     overviewKey(account, id.value()),
-                    StoredMeta.overview(account, id, stored));
+                    overviewRow(account, id, stored));
         }
+    }
+
+    private byte[] metaRow(AccountId account, EmailId id, byte[] sealed) {
+        return cipher.encrypt(Place.of(Place.Kind.META, account, id), sealed);
+    }
+
+    private byte[] overviewRow(AccountId account, EmailId id, byte[] sealed) {
+        return cipher.encrypt(
+                Place.of(Place.Kind.OVERVIEW, account, id),
+                StoredMeta.overview(account, id, sealed));
+    }
+
+    private byte[] sortKeysRow(AccountId account, EmailId id, MessageMeta meta) {
+        return cipher.encrypt(
+                Place.of(Place.Kind.SORT_KEYS, account, id),
+                SortKeysCodec.encode(account, id, meta).shared());
+    }
+
+    private Octets chunkRow(AccountId account, MessageMeta meta, Octets chunk) {
+        return cipher.encrypt(Place.ofChunk(account, meta.blob(), 0), chunk);
     }
 
     /** A large message has a meta before its chunks, and is not refused when that is replaced. */
@@ -89,9 +113,9 @@ final class EmbeddedMessageStore implements MessageStore {
     public void put(AccountId account, EmailId id, MessageMeta meta, Octets chunk) {
         put(account, id, meta); // first: after a crash, sweeping finds the chunk by its meta
         if (database.hasLatestFormat()) {
-            small.put(account, id, chunk);
+            small.put(account, id, chunkRow(account, meta, chunk));
         } else {
-            blobs.put(meta.blob(), 0, chunk);
+            blobs.put(meta.blob(), 0, chunkRow(account, meta, chunk));
         }
     }
 
@@ -110,28 +134,32 @@ final class EmbeddedMessageStore implements MessageStore {
     private void add(AccountId account, NewContent content, Batch batch) {
         EmailId id = content.email();
         MessageMeta meta = content.meta();
+        Optional<Octets> only = content.chunk().map(it -> chunkRow(account, meta, it));
         byte[] stored = StoredMeta.seal(account, id, meta);
         if (database.hasLatestFormat()) {
             batch.put(
                     ColumnFamily.DEFAULT,
                     overviewKey(account, id.value()),
-                    StoredMeta.overview(account, id, stored));
-            content.chunk().ifPresent(chunk -> SmallMessages.add(account, id, chunk, batch));
+                    overviewRow(account, id, stored));
+            only.ifPresent(chunk -> SmallMessages.add(account, id, chunk, batch));
         } else {
-            content.chunk()
-                    .ifPresent(chunk -> EmbeddedBlobStore.addFirst(meta.blob(), chunk, batch));
+            only.ifPresent(chunk -> EmbeddedBlobStore.addFirst(meta.blob(), chunk, batch));
         }
-        batch.put(ColumnFamily.META, key(account, id), stored);
+        batch.put(ColumnFamily.META, key(account, id), metaRow(account, id, stored));
         batch.put(
                 ColumnFamily.DEFAULT,
                 sortKeysKey(account, id.value()),
-                SortKeysCodec.encode(account, id, meta).shared());
+                sortKeysRow(account, id, meta));
     }
 
     @Override
     public MetaPage get(AccountId account, List<EmailId> ids) {
         CallSizes.checkIds(ids);
-        return new MetaRanges(database, ColumnFamily.META, id -> RowKeys.of(account.value(), id))
+        return new MetaRanges(
+                        database,
+                        ColumnFamily.META,
+                        id -> RowKeys.of(account.value(), id),
+                        rows -> cipher.decrypt(Place.Kind.META, account, rows))
                 .read(account, ids, some -> rows(account, some))
                 .orElseGet(() -> MetaPage.read(account, ids, BATCH, some -> rows(account, some)));
     }
@@ -144,7 +172,11 @@ final class EmbeddedMessageStore implements MessageStore {
             return get(account, ids);
         }
         CallSizes.checkIds(ids);
-        return new MetaRanges(database, ColumnFamily.DEFAULT, id -> overviewKey(account, id))
+        return new MetaRanges(
+                        database,
+                        ColumnFamily.DEFAULT,
+                        id -> overviewKey(account, id),
+                        rows -> cipher.decrypt(Place.Kind.OVERVIEW, account, rows))
                 .read(account, ids, some -> rows(account, some))
                 .orElseGet(() -> get(account, ids));
     }
@@ -158,7 +190,7 @@ final class EmbeddedMessageStore implements MessageStore {
             byte[] key = keys.get(i);
             rows.get(i).or(() -> readAlone(key)).ifPresent(row -> found.put(id, row));
         }
-        return found;
+        return cipher.decrypt(Place.Kind.META, account, found);
     }
 
     /** Returns a row without content if it is damaged, so that the others can be read. */
@@ -200,7 +232,7 @@ final class EmbeddedMessageStore implements MessageStore {
             EmailId id = rest.get(i);
             rows.get(i).ifPresent(row -> found.put(id, Octets.wrap(row)));
         }
-        return found;
+        return cipher.decryptSortKeys(account, found);
     }
 
     private record SortKeysRow(EmailId id, Octets value) {}
@@ -220,8 +252,9 @@ final class EmbeddedMessageStore implements MessageStore {
     @Override
     public void putSortKeys(AccountId account, Map<EmailId, Octets> keys) {
         CallSizes.checkIds(keys.keySet());
+        Map<EmailId, Octets> rows = cipher.encryptSortKeys(account, keys);
         database.writeUnsynced(batch -> {
-            for (Map.Entry<EmailId, Octets> row : keys.entrySet()) {
+            for (Map.Entry<EmailId, Octets> row : rows.entrySet()) {
                 batch.put(
                         ColumnFamily.DEFAULT,
                         sortKeysKey(account, row.getKey().value()),

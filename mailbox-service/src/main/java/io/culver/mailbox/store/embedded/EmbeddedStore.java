@@ -1,7 +1,10 @@
 package io.culver.mailbox.store.embedded;
 
+import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.embedded.EmbeddedAccountStore;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.encryption.EncryptionConfig;
+import io.culver.mailbox.store.encryption.StoreCipher;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.embedded.Database;
 import io.culver.storage.embedded.EmbeddedBackup;
@@ -25,28 +28,40 @@ public final class EmbeddedStore {
      *     version wrote it, if it is damaged, or if its files cannot be read and written
      */
     public static Store open(EmbeddedConfig config) {
+        return open(config, EncryptionConfig.NONE);
+    }
+
+    /** The same with the keys of an encrypted store. */
+    public static Store open(EmbeddedConfig config, EncryptionConfig encryption) {
         var recovery = new Recovery(config.directory());
         Database database = recovery.open(config);
         var blobs = new EmbeddedBlobStore(database);
         var marks = new FormatMarks(config.directory(), database);
         // No other process can share the store, so its id need not outlast this one.
         String id = "an embedded store (%s)".formatted(UUID.randomUUID());
-        return new Store(
-                new EmbeddedAccountLog(database),
-                new EmbeddedSnapshotStore(database),
-                new EmbeddedMessageStore(database, blobs),
-                blobs,
-                new EmbeddedIndexManifests(database),
-                new EmbeddedParcelRows(database, marks),
-                new EmbeddedRetentionSettings(database),
-                new EmbeddedUidlPages(database),
-                new EmbeddedExpiryRows(database),
-                new EmbeddedLogPositions(database, marks),
-                EmbeddedAccountStore.in(database),
-                new EmbeddedBackup(database, marks),
-                recovery,
-                () -> new StoreLayout(StoreLayout.Kind.EMBEDDED, id, List.of()),
-                database::close);
+        var logs = new EmbeddedAccountLog(database);
+        var objects = new EmbeddedSnapshotStore(database);
+        AccountStore accounts = EmbeddedAccountStore.in(database);
+        var cipher =
+                new StoreCipher(
+                        encryption, accounts.registry(), logs, objects, marks::markEncrypted);
+        return cipher.above(
+                new Store(
+                        logs,
+                        objects,
+                        new EmbeddedMessageStore(database, blobs, cipher),
+                        blobs,
+                        new EmbeddedIndexManifests(database),
+                        new EmbeddedParcelRows(database, marks),
+                        new EmbeddedRetentionSettings(database),
+                        new EmbeddedUidlPages(database),
+                        new EmbeddedExpiryRows(database),
+                        new EmbeddedLogPositions(database, marks),
+                        accounts,
+                        new EmbeddedBackup(database, marks),
+                        recovery,
+                        () -> new StoreLayout(StoreLayout.Kind.EMBEDDED, id, List.of()),
+                        database::close));
     }
 
     /**

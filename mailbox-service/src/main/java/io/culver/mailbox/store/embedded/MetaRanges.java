@@ -1,6 +1,7 @@
 package io.culver.mailbox.store.embedded;
 
 import io.culver.mailbox.store.MetaPage;
+import io.culver.mailbox.store.encryption.StoreCipher;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
@@ -16,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Reads the metas of ids that are close to each other as one range, which costs a fraction of as
@@ -34,14 +37,23 @@ final class MetaRanges {
     /** If a range lacks more rows, all are read in another way. */
     private static final int MISSING_MAX = 32;
 
+    /** Encrypted rows are compressed, so a range of them can grow far beyond a page. */
+    private static final int DECRYPTED_AT_ONCE = 32;
+
     private final Database database;
     private final ColumnFamily family;
     private final LongFunction<byte[]> key;
+    private final UnaryOperator<Map<EmailId, byte[]>> decryption;
 
     /**
      * @param key of the row with an email id, with which it ends
      */
-    MetaRanges(Database database, ColumnFamily family, LongFunction<byte[]> key) {
+    MetaRanges(
+            Database database,
+            ColumnFamily family,
+            LongFunction<byte[]> key,
+            UnaryOperator<Map<EmailId, byte[]>> decryption) {
+        this.decryption = decryption;
         this.database = database;
         this.family = family;
         this.key = key;
@@ -107,7 +119,18 @@ final class MetaRanges {
             found.keySet().retainAll(Set.copyOf(covered));
         }
         found.putAll(byKey.apply(missing)); // only this decides that a row does not exist
-        return Optional.of(MetaPage.read(account, covered, covered.size(), _ -> found));
+        return Optional.of(
+                StoreCipher.mayBeEncrypted(found.values())
+                        ? MetaPage.read(
+                                account, covered, DECRYPTED_AT_ONCE, some -> decrypted(found, some))
+                        : MetaPage.read(account, covered, covered.size(), _ -> found));
+    }
+
+    private Map<EmailId, byte[]> decrypted(Map<EmailId, byte[]> rows, List<EmailId> ids) {
+        return decryption.apply(
+                ids.stream()
+                        .filter(rows::containsKey)
+                        .collect(Collectors.toMap(id -> id, rows::get)));
     }
 
     private static EmailId email(byte[] key) {

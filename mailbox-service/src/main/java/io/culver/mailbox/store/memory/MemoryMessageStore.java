@@ -7,6 +7,8 @@ import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.SlimMetas;
 import io.culver.mailbox.store.ThreadLinks;
+import io.culver.mailbox.store.encryption.Place;
+import io.culver.mailbox.store.encryption.StoreCipher;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
@@ -30,13 +32,26 @@ final class MemoryMessageStore implements MessageStore, SlimMetas, NeedsBucket {
     private final Map<Key, byte[]> slim = new ConcurrentHashMap<>();
     private final Map<Key, Octets> sortKeys = new ConcurrentHashMap<>();
     private final ThreadLinks threads = new MemoryThreadLinks();
+    private final StoreCipher cipher;
     private volatile boolean isMarked;
+
+    MemoryMessageStore(StoreCipher cipher) {
+        this.cipher = cipher;
+    }
 
     @Override
     public void put(AccountId account, EmailId id, MessageMeta meta) {
         WritePermit.use();
-        sortKeys.put(new Key(account, id), SortKeysCodec.encode(account, id, meta));
-        metas.put(new Key(account, id), StoredMeta.seal(account, id, meta));
+        sortKeys.put(
+                new Key(account, id),
+                cipher.encrypt(
+                        Place.of(Place.Kind.SORT_KEYS, account, id),
+                        SortKeysCodec.encode(account, id, meta)));
+        metas.put(
+                new Key(account, id),
+                cipher.encrypt(
+                        Place.of(Place.Kind.META, account, id),
+                        StoredMeta.seal(account, id, meta)));
     }
 
     @Override
@@ -46,8 +61,8 @@ final class MemoryMessageStore implements MessageStore, SlimMetas, NeedsBucket {
                 account,
                 ids,
                 BATCH,
-                batch -> rows(metas, account, batch),
-                batch -> rows(slim, account, batch));
+                batch -> cipher.decrypt(Place.Kind.META, account, rows(metas, account, batch)),
+                batch -> cipher.decrypt(Place.Kind.SLIM_META, account, rows(slim, account, batch)));
     }
 
     private static Map<EmailId, byte[]> rows(
@@ -80,14 +95,15 @@ final class MemoryMessageStore implements MessageStore, SlimMetas, NeedsBucket {
                 found.put(id, keys);
             }
         }
-        return found;
+        return cipher.decryptSortKeys(account, found);
     }
 
     @Override
     public void putSortKeys(AccountId account, Map<EmailId, Octets> keys) {
         WritePermit.use();
         CallSizes.checkIds(keys.keySet());
-        keys.forEach((id, value) -> sortKeys.put(new Key(account, id), value));
+        cipher.encryptSortKeys(account, keys)
+                .forEach((id, value) -> sortKeys.put(new Key(account, id), value));
     }
 
     @Override
@@ -107,7 +123,7 @@ final class MemoryMessageStore implements MessageStore, SlimMetas, NeedsBucket {
             var key = new Key(account, email);
             Optional<byte[]> row =
                     Optional.ofNullable(metas.get(key))
-                            .flatMap(it -> StoredMeta.slimmed(account, email, it));
+                            .flatMap(it -> cipher.slimmed(account, email, it));
             if (row.isPresent()) {
                 slim.put(key, row.get());
                 metas.remove(key);
@@ -121,7 +137,9 @@ final class MemoryMessageStore implements MessageStore, SlimMetas, NeedsBucket {
         sealed.forEach((email, row) -> {
             var key = new Key(account, email);
             if (slim.containsKey(key)) {
-                metas.put(key, row.toArray());
+                metas.put(
+                        key,
+                        cipher.encrypt(Place.of(Place.Kind.META, account, email), row.toArray()));
                 slim.remove(key);
             }
         });

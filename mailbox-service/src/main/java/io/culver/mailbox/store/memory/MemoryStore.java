@@ -1,7 +1,10 @@
 package io.culver.mailbox.store.memory;
 
+import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.encryption.EncryptionConfig;
+import io.culver.mailbox.store.encryption.StoreCipher;
 import io.culver.storage.LostChanges;
 import io.culver.storage.StoreBackup;
 import io.culver.storage.StoreLayout;
@@ -13,21 +16,33 @@ public final class MemoryStore {
 
     /** An empty store. */
     public static Store open() {
-        return new Store(
-                new MemoryAccountLog(),
-                new MemorySnapshotStore(),
-                new MemoryMessageStore(),
-                new MemoryBlobStore(),
-                new MemoryIndexManifests(),
-                new MemoryParcelRows(),
-                new MemoryRetentionSettings(),
-                new MemoryUidlPages(),
-                new MemoryExpiryRows(),
-                new MemoryLogPositions(),
-                MemoryAccountStore.open(),
-                StoreBackup.NONE,
-                LostChanges.NONE,
-                () -> new StoreLayout(StoreLayout.Kind.MEMORY, "a store in memory", List.of()),
-                () -> {});
+        return open(EncryptionConfig.NONE);
+    }
+
+    /** An empty store that can be encrypted. */
+    public static Store open(EncryptionConfig encryption) {
+        var logs = new MemoryAccountLog();
+        var objects = new MemorySnapshotStore();
+        AccountStore accounts = MemoryAccountStore.open();
+        var cipher = new StoreCipher(encryption, accounts.registry(), logs, objects, () -> {});
+        return cipher.above(
+                new Store(
+                        logs,
+                        objects,
+                        new MemoryMessageStore(cipher),
+                        new MemoryBlobStore(),
+                        new MemoryIndexManifests(),
+                        new MemoryParcelRows(),
+                        new MemoryRetentionSettings(),
+                        new MemoryUidlPages(),
+                        new MemoryExpiryRows(),
+                        new MemoryLogPositions(),
+                        accounts,
+                        StoreBackup.NONE,
+                        LostChanges.NONE,
+                        () ->
+                                new StoreLayout(
+                                        StoreLayout.Kind.MEMORY, "a store in memory", List.of()),
+                        () -> {}));
     }
 }

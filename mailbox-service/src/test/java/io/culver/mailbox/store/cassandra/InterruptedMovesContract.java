@@ -72,7 +72,8 @@ abstract class InterruptedMovesContract extends SlimMetasContract {
                 new CassandraSlimMetas(
                         moves().client(),
                         failingToDelete(moves().whole()),
-                        failingToDelete(moves().slim()));
+                        failingToDelete(moves().slim()),
+                        moves().cipher());
         List<Runnable> deaths =
                 List.of(
                         () -> dying.slim(account, List.of(FIRST)),

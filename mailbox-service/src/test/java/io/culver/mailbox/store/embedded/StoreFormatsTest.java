@@ -103,6 +103,7 @@ class StoreFormatsTest {
             var writer =
                     new ContentWriter(
                             store.blobs(),
+                            account,
                             new PendingWrites(Runnable::run),
                             blob,
                             new DataSize(octets.length),

@@ -222,7 +222,7 @@ public final class Returner {
         var writes = new PendingWrites(environment.threads());
         try {
             contents.stream()
-                    .filter(it -> !write(it, chunks, writes))
+                    .filter(it -> !write(account, it, chunks, writes))
                     .forEach(it -> unreadable.add(it.email()));
         } finally {
             writes.await();
@@ -232,14 +232,15 @@ public final class Returner {
     }
 
     /** Never beside the meta, which may have expired meanwhile. */
-    private boolean write(Content content, ChunkSource chunks, PendingWrites writes) {
+    private boolean write(
+            AccountId account, Content content, ChunkSource chunks, PendingWrites writes) {
         for (int index = 0; index < content.blob().chunks(); index++) {
             Optional<Octets> chunk = chunks.chunk(content, index);
             if (chunk.isEmpty()) {
                 return false;
             }
             int number = index;
-            writes.begin(() -> rows.put(content.blob().id(), number, chunk.get()));
+            writes.begin(() -> rows.put(account, content.blob().id(), number, chunk.get()));
             pace.chunk(chunk.get().size());
         }
         return true;

@@ -57,7 +57,10 @@ public final class ParcelBlobs implements BlobStore {
     public Octets get(AccountId account, EmailId email, BlobId blob, int chunk) {
         var search = new Search(account, Set.of(email), chunk, false);
         Octets found =
-                search.run(_ -> row(blob, chunk).map(it -> Map.of(email, it)).orElse(Map.of()))
+                search.run(_ ->
+                                row(account, blob, chunk)
+                                        .map(it -> Map.of(email, it))
+                                        .orElse(Map.of()))
                         .get(email);
         if (found == null) {
             throw new MailException(MailError.NO_SUCH_MESSAGE, "The message no longer exists");
@@ -65,9 +68,9 @@ public final class ParcelBlobs implements BlobStore {
         return found;
     }
 
-    private Optional<Octets> row(BlobId blob, int chunk) {
+    private Optional<Octets> row(AccountId account, BlobId blob, int chunk) {
         try {
-            return Optional.of(rows.get(blob, chunk));
+            return Optional.of(rows.get(account, blob, chunk));
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.NO_SUCH_MESSAGE);
             return Optional.empty();
@@ -206,6 +209,16 @@ public final class ParcelBlobs implements BlobStore {
     @Override
     public Octets get(BlobId blob, int chunk) {
         return rows.get(blob, chunk);
+    }
+
+    @Override
+    public void put(AccountId account, BlobId blob, int chunk, Octets octets) {
+        rows.put(account, blob, chunk, octets);
+    }
+
+    @Override
+    public Octets get(AccountId account, BlobId blob, int chunk) {
+        return rows.get(account, blob, chunk);
     }
 
     @Override

@@ -32,21 +32,23 @@ public final class HoldSections {
 
     public static final Section ACTIONS =
             new Section(
-                    "matter-actions ID",
-                    "number",
-                    "who did what in the matter",
-                    new Bound("one for each action", "none"),
-                    WITH_HOLD);
+                            "matter-actions ID",
+                            "number",
+                            "who did what in the matter",
+                            new Bound("one for each action", "none"),
+                            WITH_HOLD)
+                    .encryptedWith(Section.Key.DATA_KEY);
 
     static final Section REQUESTS =
             new Section(
-                    "matter-requests ID",
-                    "number",
-                    "a request and its approval",
-                    new Bound(
-                            "20 open ones of each officer, and those used in a week",
-                            "the matter's earlier ones"),
-                    WITH_HOLD);
+                            "matter-requests ID",
+                            "number",
+                            "a request and its approval",
+                            new Bound(
+                                    "20 open ones of each officer, and those used in a week",
+                                    "the matter's earlier ones"),
+                            WITH_HOLD)
+                    .encryptedWith(Section.Key.DATA_KEY);
 
     public static final List<Section> ALL = List.of(MATTERS, ACCOUNTS, ACTIONS, REQUESTS);
 

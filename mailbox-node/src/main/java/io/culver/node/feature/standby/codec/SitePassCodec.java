@@ -36,6 +36,7 @@ public final class SitePassCodec {
                 .setDemotion(it.demotion().orElse(""))
                 .setTime(it.time().toEpochMilli())
                 .setRelease(it.release())
+                .setIsEncrypted(it.isEncrypted())
                 .setKeyProbe(OctetsCodec.encode(it.keyProbe()))
                 .setSuspends(it.suspends())
                 .build();
@@ -98,7 +99,8 @@ public final class SitePassCodec {
                         .setPass(pass.pass())
                         .addAllChanges(pass.stored().stream().map(SitePassCodec::encode).toList())
                         .setLeftOut(pass.leftOut())
-                        .setObeysHolds(pass.obeysHolds());
+                        .setObeysHolds(pass.obeysHolds())
+                        .setIsEncrypted(pass.isEncrypted());
         pass.lag().ifPresent(it -> message.setLag(it.toMillis()));
         return message.build();
     }
@@ -111,7 +113,8 @@ public final class SitePassCodec {
                 Instant.ofEpochMilli(it.getTime()),
                 it.getRelease(),
                 OctetsCodec.decode(it.getKeyProbe()),
-                it.getSuspends());
+                it.getSuspends(),
+                it.getIsEncrypted());
     }
 
     public static RecordKey decode(SiteKey it) {
@@ -154,6 +157,7 @@ public final class SitePassCodec {
                 it.getChangesList().stream().map(SitePassCodec::decode).toList(),
                 it.hasLag() ? Optional.of(Duration.ofMillis(it.getLag())) : Optional.empty(),
                 it.getLeftOut(),
-                it.getObeysHolds());
+                it.getObeysHolds(),
+                it.getIsEncrypted());
     }
 }

@@ -136,7 +136,7 @@ final class ContentCopy {
                         : ChunkFormat.encode(meta.blob(), index, plain, plain.length);
 
         if (!begun.isWhole()) {
-            writes.begin(() -> blobs.put(meta.blob(), index, chunk));
+            writes.begin(() -> blobs.put(account, meta.blob(), index, chunk));
             return;
         }
         if (index > 0) {
@@ -146,7 +146,7 @@ final class ContentCopy {
             groups.add(new NewContent(piece.email(), meta, Optional.of(chunk)));
         } else {
             writes.begin(() -> {
-                blobs.put(meta.blob(), index, chunk);
+                blobs.put(account, meta.blob(), index, chunk);
                 store.messages().put(account, piece.email(), meta);
             });
         }

@@ -33,7 +33,7 @@ public record StandbyCommands(StandbyNode node) {
         return node.here().site();
     }
 
-    public void follow(String address, Invitation invitation) {
+    public void follow(String address, Invitation invitation, boolean allowsPlain) {
         Site before = site().current();
         requireMayFollow(before, invitation);
         SiteNetwork.Link link = node.linkBy(invitation, address);
@@ -44,6 +44,11 @@ public record StandbyCommands(StandbyNode node) {
             formers = primary.formerPrimaries(Optional.empty(), List.of());
         }
         node.requireFollowable(state);
+        if (state.isEncrypted() && !allowsPlain && !node.here().isEncrypted()) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "The primary is encrypted, and this site is not: run 'culver encryption enable' here first, or give --allow-plain");
+        }
         String own = node.fingerprint();
         if (formers.stream().anyMatch(it -> it.isDue() && it.site().equals(own))) {
             throw new MailException(

@@ -167,7 +167,8 @@ public final class StandbyPass {
                             stored.subList(from, to),
                             after.time().map(it -> Duration.between(it, node.now()).minus(ahead)),
                             after.leftOut(),
-                            obeysHolds));
+                            obeysHolds,
+                            node.here().isEncrypted()));
             from = to;
         } while (from < stored.size());
     }

@@ -72,7 +72,8 @@ public interface Primary extends AutoCloseable {
             Instant time,
             int release,
             Octets keyProbe,
-            boolean suspends) {}
+            boolean suspends,
+            boolean isEncrypted) {}
 
     /**
      * A change that the standby must fetch.
@@ -112,7 +113,8 @@ public interface Primary extends AutoCloseable {
             List<Pending> stored,
             Optional<Duration> lag,
             long leftOut,
-            boolean obeysHolds) {}
+            boolean obeysHolds,
+            boolean isEncrypted) {}
 
     /** The status of an account at the primary. */
     enum Standing {

@@ -208,7 +208,8 @@ public record ServedPrimary(
                 clock.instant(),
                 Release.latest().number(),
                 here().rows().secrets().keys().seal(Octets.EMPTY, new byte[0]),
-                here().suspension().isOn());
+                here().suspension().isOn(),
+                here().isEncrypted());
     }
 
     @Override
@@ -247,7 +248,12 @@ public record ServedPrimary(
                     }
                 });
         return new SiteRows.StandbyReport(
-                passes, now, pass.lag().map(now::minus), pass.leftOut(), pass.obeysHolds());
+                passes,
+                now,
+                pass.lag().map(now::minus),
+                pass.leftOut(),
+                pass.obeysHolds(),
+                pass.isEncrypted());
     }
 
     /**

@@ -49,7 +49,8 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
             Instant time,
             Optional<Instant> complete,
             long leftOut,
-            boolean obeysHolds) {
+            boolean obeysHolds,
+            boolean isEncrypted) {
         /** Of a standby that has confirmed no pass yet. */
         public static final StandbyReport NONE =
                 new StandbyReport(
@@ -57,6 +58,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
                         Instant.EPOCH,
                         Optional.empty(),
                         0,
+                        false,
                         false);
     }
 

@@ -10,6 +10,7 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.model.AccountId;
 import io.culver.node.feature.backup.Renewals;
 import io.culver.storage.StoreLayout;
@@ -86,6 +87,7 @@ public final class SiteStore {
                         GuardedAccounts.of(accounts, guard, catalogue),
                         plain.backup(),
                         plain.lostChanges(),
+                        plain.encryption(),
                         plain.layout(),
                         plain.onClose());
         var _ = site.current();
@@ -111,6 +113,21 @@ public final class SiteStore {
     /** The same for changes. */
     public AccountStore guardedAccounts() {
         return guarded.accounts();
+    }
+
+    /** Reads nothing on a node without master keys. */
+    public boolean isEncrypted() {
+        return plain.encryption().filter(it -> !it.masterKeys().isEmpty()).isPresent()
+                && plain.accounts()
+                        .registry()
+                        .find(KeyRows.CHAIN_SECTION, KeyRows.CHAIN)
+                        .isPresent();
+    }
+
+    /** Whether a standby has joined this site, and has not reported an encrypted store. */
+    public boolean hasPlainStandby() {
+        return site.current().standby().flatMap(Site.Standby::token).isPresent()
+                && !rows.standbyReport().isEncrypted();
     }
 
     public Catalogue catalogue() {

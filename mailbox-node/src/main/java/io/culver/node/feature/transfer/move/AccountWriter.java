@@ -186,7 +186,7 @@ public final class AccountWriter implements Arrival {
                     Octets plain = ChunkFormat.asPlain(meta.blob(), chunks.getFirst());
                     store.messages().put(id, content.email(), meta, plain);
                 } else {
-                    blobs.put(meta.blob(), 0, chunks.getFirst());
+                    blobs.put(id, meta.blob(), 0, chunks.getFirst());
                     store.messages().put(id, content.email(), meta);
                 }
             });
@@ -197,7 +197,8 @@ public final class AccountWriter implements Arrival {
         }
         for (int i = 0; i < chunks.size(); i++) {
             int chunk = i;
-            writes.begin(() -> blobs.put(meta.blob(), content.first() + chunk, chunks.get(chunk)));
+            writes.begin(
+                    () -> blobs.put(id, meta.blob(), content.first() + chunk, chunks.get(chunk)));
         }
     }
 

@@ -55,16 +55,17 @@ public final class EventSections {
 
     public static final Section JOURNAL =
             new Section(
-                    "journal-pages RECEIVER",
-                    "page",
-                    "the journal of events of accounts and tasks",
-                    new Bound("4,001, as a ring", "a 25th of the events that have expired"),
-                    Fate.ofDomain(
-                                    SHIPPED,
-                                    SKIPPED,
-                                    Erasure.byTopic("after 30 days, or with the receiver"))
-                            .onRename("old name")
-                            .inNewLife("numbers skip"));
+                            "journal-pages RECEIVER",
+                            "page",
+                            "the journal of events of accounts and tasks",
+                            new Bound("4,001, as a ring", "a 25th of the events that have expired"),
+                            Fate.ofDomain(
+                                            SHIPPED,
+                                            SKIPPED,
+                                            Erasure.byTopic("after 30 days, or with the receiver"))
+                                    .onRename("old name")
+                                    .inNewLife("numbers skip"))
+                    .encryptedWith(Section.Key.DATA_KEY);
 
     public static final Section SENT =
             new Section(

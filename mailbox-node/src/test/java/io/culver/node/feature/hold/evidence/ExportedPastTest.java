@@ -244,6 +244,7 @@ class ExportedPastTest extends OneCustodian {
         var content =
                 new ContentWriter(
                         store.blobs(),
+                        ada.id(),
                         new PendingWrites(Runnable::run),
                         ContentBlob.of(ada.id(), skipped),
                         size,

@@ -1,0 +1,88 @@
+package io.culver.node.admin.encryption;
+
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.mailbox.store.Encryption;
+import io.culver.mailbox.store.KeyChain;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.encryption.KeyRows;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.storage.UnusableStoreException;
+import io.culver.storage.codec.MasterKeys;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a node does about encryption before it reads any account. */
+public final class EncryptionStart {
+    private static final Logger log = LoggerFactory.getLogger(EncryptionStart.class);
+
+    private EncryptionStart() {}
+
+    /**
+     * Fails with {@link UnusableStoreException} if the node lacks a master key that mail needs.
+     *
+     * @param encryptsNewStore whether a store without accounts is encrypted now
+     */
+    public static void run(
+            Store store, boolean encryptsNewStore, Instant now, RandomGenerator random) {
+        Encryption layer = store.encryption().orElseThrow();
+        var rows = new KeyRows(store.accounts().registry(), layer.masterKeys(), random);
+        List<String> present = layer.masterKeys().inFile();
+        try {
+            if (encryptsNewStore && rows.find(Encryption.INSTALLATION).isEmpty()) {
+                encryptIfNew(store, rows, KeyChain.of(present.getFirst(), now));
+            }
+            Optional<KeyChain> chain = rows.chain();
+            if (chain.isPresent()) {
+                requireAll(chain.get().needed(), present, "the store");
+                layer.mark(); // a restore does not load the mark
+            }
+        } catch (MailException failure) {
+            // A damaged record is mended by a command, which needs a running node.
+            failure.rethrowUnless(MailError.CORRUPTION);
+        }
+    }
+
+    private static void encryptIfNew(Store store, KeyRows rows, KeyChain first) {
+        if (hasAccounts(store.accounts().directory())) {
+            log.atWarn()
+                    .log(
+                            "The store has accounts, and stays plain until 'culver encryption enable' is run");
+            return;
+        }
+        store.encryption().orElseThrow().mark();
+        KeyChain chain = rows.begin(first);
+        requireAll(chain.needed(), rows.masters().inFile(), "the store");
+        var _ = rows.add(Encryption.INSTALLATION, chain, Instant.EPOCH, false);
+        log.atInfo()
+                .addKeyValue("key", chain.active())
+                .log("The new store is encrypted; keep a copy of the master key");
+    }
+
+    private static boolean hasAccounts(AccountDirectory directory) {
+        var found = new AtomicBoolean(!directory.page(Optional.empty(), 1).entries().isEmpty());
+        if (!found.get()) {
+            directory.forEachDeletion(_ -> found.set(true));
+        }
+        return found.get();
+    }
+
+    /**
+     * Fails with {@link UnusableStoreException}, which names the missing keys.
+     *
+     * @param subject such as "the store"
+     */
+    public static void requireAll(List<String> needed, List<String> present, String subject) {
+        List<String> missing = needed.stream().filter(it -> !present.contains(it)).toList();
+        if (!missing.isEmpty()) {
+            throw new UnusableStoreException(
+                    "%s is encrypted with master key %s, which %s lacks: add it to that file from your safe copy; the mail is untouched"
+                            .formatted(subject, String.join(" and ", missing), MasterKeys.SETTING));
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package io.culver.node.admin.encryption;
+
+import io.culver.accounts.store.AccountSections;
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.contents.StoredGlobalScripts;
+import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.round.Round;
+import io.culver.mailbox.store.Encryption;
+import io.culver.mailbox.store.KeyChain;
+import io.culver.mailbox.store.encryption.KeyRows;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.admin.lastbackup.LastBackup;
+import io.culver.node.frame.api.Call;
+import io.culver.node.frame.api.Commands;
+import io.culver.node.frame.api.Topic;
+import io.culver.storage.codec.MasterKeys;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Encryption at rest, and the watch over its keys. Thread-safe. ADR 0115 */
+public final class EncryptionTopic implements Topic {
+    public static final Commands<EncryptionTopic> COMMANDS =
+            new Commands<>(
+                    List.of(
+                            EnableEncryption.class,
+                            RetireKey.class,
+                            RotateKeys.class,
+                            ShowEncryption.class),
+                    Map.of("encryption", "Encrypts the stored mail, and rotates its master keys."));
+
+    private static final Logger log = LoggerFactory.getLogger(EncryptionTopic.class);
+
+    /**
+     * What it needs of other topics.
+     *
+     * @param openMatters the names of the matters of legal holds
+     */
+    public record Neighbours(BooleanSupplier hasPlainStandby, Supplier<List<String>> openMatters) {}
+
+    private final MailboxService core;
+    private final Neighbours neighbours;
+    private final KeyRows rows;
+    private final MultiGauge gauge;
+    private volatile List<String> missing = List.of();
+
+    public EncryptionTopic(MailboxService core, Neighbours neighbours) {
+        this.core = core;
+        this.neighbours = neighbours;
+        MasterKeys masters =
+                core.mail()
+                        .store()
+                        .encryption()
+                        .map(Encryption::masterKeys)
+                        .orElse(MasterKeys.NONE);
+        rows = new KeyRows(registry(), masters, new SecureRandom());
+        gauge = MultiGauge.builder("culver_missing_encryption_key").register(core.node().meters());
+    }
+
+    /** The lists and counts of the commands include accounts that only a legal hold keeps. */
+    static EncryptionTopic ofOperator(Call<EncryptionTopic> on) {
+        if (!on.caller().isOperator()) {
+            throw KeyChecks.refusal(
+                    "only the operator may run this command, on a machine with a mailbox node");
+        }
+        return on.topic();
+    }
+
+    private Registry registry() {
+        return core.accounts().store().registry();
+    }
+
+    Encryption layer() {
+        return core.mail().store().encryption().orElseThrow();
+    }
+
+    KeyRows rows() {
+        return rows;
+    }
+
+    Neighbours neighbours() {
+        return neighbours;
+    }
+
+    StoreCopy copy() {
+        return core.copy();
+    }
+
+    KeyChecks checks() {
+        return new KeyChecks(rows.masters(), core.node().peers());
+    }
+
+    Walks walks() {
+        return new Walks(core.accounts().store().directory(), rows);
+    }
+
+    Instant now() {
+        return core.node().clock().instant().truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    Optional<Instant> lastBackup() {
+        return LastBackup.of(registry()).map(LastBackup::begun);
+    }
+
+    KeyChain requireChain() {
+        return rows.chain()
+                .orElseThrow(() ->
+                        KeyChecks.refusal(
+                                "the store is not encrypted: run 'culver encryption enable'"));
+    }
+
+    /** The read fails if that key is lost, which is never replaced. */
+    void addInstallationKey(KeyChain chain) {
+        var _ = core.mail().store().indexManifests().find(StoredGlobalScripts.ROW);
+        var _ = layer().addKey(Encryption.INSTALLATION, chain);
+    }
+
+    /** Whether the account has a log, an unfinished operation or a legal hold. */
+    boolean needsKey(AccountId account) {
+        return account.equals(Encryption.INSTALLATION)
+                || core.mail().store().accountLog().head(account).isPresent()
+                || registry()
+                        .find(AccountSections.INTENTS.of(account).text(), account.toString())
+                        .isPresent()
+                || core.mail().owners().guard().keeps(account);
+    }
+
+    /** The keys that this node lacks, in words. Never blocks. */
+    public List<String> missing() {
+        return missing;
+    }
+
+    @Override
+    public List<Round> rounds() {
+        return List.of(Round.every(Duration.ofSeconds(30), "master-keys", _ -> check()).urgent());
+    }
+
+    /** Also names a key that only the file has lost, as the node would not start again. */
+    void check() {
+        Set<String> now =
+                new TreeSet<>(
+                        core.mail()
+                                .store()
+                                .encryption()
+                                .map(Encryption::missingKeys)
+                                .orElse(List.of()));
+        List<String> present = rows.masters().inFile();
+        List<String> lacking =
+                keysInUse().stream()
+                        .filter(it -> !present.contains(it))
+                        .map(it -> MasterKeys.SETTING + " " + it)
+                        .toList();
+        if (!missing.containsAll(lacking)) {
+            log.atError()
+                    .addKeyValue("keys", String.join(", ", lacking))
+                    .log("The file of master keys lacks a key that is in use");
+        }
+        now.addAll(lacking);
+        missing = List.copyOf(now);
+        gauge.register(
+                now.stream()
+                        .<MultiGauge.Row<?>>map(it -> MultiGauge.Row.of(Tags.of("key", it), 1))
+                        .toList());
+    }
+
+    private List<String> keysInUse() {
+        try {
+            return rows.chain().map(KeyChain::keys).orElse(List.of());
+        } catch (MailException failure) {
+            failure.rethrowUnless(MailError.CORRUPTION);
+            return List.of("unknown");
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.culver.mailbox.store;
+
+import io.culver.model.AccountId;
+import io.culver.model.MailException;
+import io.culver.storage.codec.MasterKeys;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** What the commands for encryption at rest need of the layer below a store's ports. ADR 0115 */
+public interface Encryption {
+    /** The owner of the data key for values that belong to no account. */
+    AccountId INSTALLATION = new AccountId(new UUID(0, 0));
+
+    /** How the texts of the layer's errors begin. */
+    String MISSING_KEY = "A key for stored mail is missing: ";
+
+    /** Whether a call has failed for a key, and not because the store is away. */
+    static boolean isMissingKey(MailException failure) {
+        return String.valueOf(failure.getMessage()).startsWith(MISSING_KEY);
+    }
+
+    MasterKeys masterKeys();
+
+    /** Makes earlier versions refuse the store. Can be repeated. */
+    void mark();
+
+    /**
+     * Gives an existing account a data key, unless it has one. Fails with {@code UNAVAILABLE} if it
+     * has encrypted data, but no key.
+     *
+     * @return the time from which the new key is used; absent if none was added
+     */
+    Optional<Instant> addKey(AccountId account, KeyChain chain);
+
+    /**
+     * The keys for whose lack calls have failed lately, and would fail again, in words for the
+     * operator.
+     */
+    List<String> missingKeys();
+}

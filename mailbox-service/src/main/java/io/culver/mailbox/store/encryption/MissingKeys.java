@@ -1,0 +1,74 @@
+package io.culver.mailbox.store.encryption;
+
+import io.culver.mailbox.store.Encryption;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The keys for whose lack calls have failed lately. Thread-safe. */
+final class MissingKeys {
+    private static final Logger log = LoggerFactory.getLogger(MissingKeys.class);
+
+    /** Longer than most MTAs wait before they try again. */
+    private static final Duration KEPT = Duration.ofHours(2);
+
+    /** Each becomes a series of a metric. */
+    private static final int ACCOUNTS = 10;
+
+    /**
+     * @param isOver tries the key again
+     */
+    private record Failure(String key, Instant time, BooleanSupplier isOver) {}
+
+    private final Map<AccountId, Failure> failures = new ConcurrentHashMap<>();
+    private final Clock clock;
+
+    MissingKeys(Clock clock) {
+        this.clock = clock;
+    }
+
+    /**
+     * Notes that an account's own key is lost, damaged or wrong, and returns the error for that.
+     */
+    MailException ofAccount(AccountId account, BooleanSupplier isOver) {
+        note(
+                account,
+                "data key of "
+                        + (account.equals(Encryption.INSTALLATION)
+                                ? "the installation"
+                                : "account " + account),
+                isOver);
+        return new MailException(MailError.UNAVAILABLE, Encryption.MISSING_KEY + "the data key");
+    }
+
+    void note(AccountId account, String key, BooleanSupplier isOver) {
+        expire();
+        boolean hasRoom = failures.size() < ACCOUNTS || failures.containsKey(account);
+        if (hasRoom && failures.put(account, new Failure(key, clock.instant(), isOver)) == null) {
+            log.atError()
+                    .addKeyValue("account", account)
+                    .addKeyValue("key", key)
+                    .log("Encrypted mail cannot be read: a key is missing");
+        }
+    }
+
+    private void expire() {
+        Instant oldest = clock.instant().minus(KEPT);
+        failures.values().removeIf(it -> it.time.isBefore(oldest));
+    }
+
+    List<String> list() {
+        expire();
+        failures.values().removeIf(it -> it.isOver.getAsBoolean());
+        return failures.values().stream().map(Failure::key).distinct().sorted().toList();
+    }
+}
