@@ -32,6 +32,8 @@ class CutOperationsTest {
                     "changes a search node, and not the store",
                     "search verify",
                     "likewise",
+                    "encryption status",
+                    "changes no row",
                     "account restored-folders",
                     "changes no row",
                     "receiver test",
@@ -63,6 +65,7 @@ class CutOperationsTest {
                         ClusterScenes.holds(),
                         ClusterScenes.buckets(),
                         ClusterScenes.sites(),
+                        EncryptionScenes.all(),
                         ProgramScenes.all())
                 .flatMap(List::stream)
                 .toList();

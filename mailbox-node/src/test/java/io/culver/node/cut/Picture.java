@@ -13,8 +13,12 @@ import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Annotations;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.store.CoreSections;
+import io.culver.mailbox.store.DataKey;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.RetentionSetting;
+import io.culver.mailbox.store.encryption.KeyCodec;
+import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailException;
@@ -28,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -142,7 +147,16 @@ final class Picture {
     private void add(Registry.Row row) {
         String form = NodeCatalogue.ALL.require(row.section()).form();
         String value = new String(row.value().toArray(), StandardCharsets.UTF_8);
-        if (form.startsWith("matter-actions")) {
+        if (form.equals(CoreSections.DATA_KEY.form())) {
+            DataKey key =
+                    KeyCodec.decodeKey(new AccountId(UUID.fromString(row.name())), row.value());
+            put(
+                    "data key of " + row.name(),
+                    key.forms().size() + " " + key.unusedSince().isPresent());
+        } else if (row.section().equals(KeyRows.CHAIN_SECTION)
+                && row.name().equals(KeyRows.CHAIN)) {
+            put("row store encryption", KeyCodec.decodeChain(row.value()));
+        } else if (form.startsWith("matter-actions")) {
             // An action is written before its change, so it can be there twice.
             things.put(plain("action " + value), "");
         } else if (form.startsWith("journal-pages")) {

@@ -37,6 +37,8 @@ final class Scene {
         UNCUT,
 
         BUCKET,
+        /** The nodes have a file of master keys. Only in memory. */
+        MASTER_KEYS,
         SIGN_ON
     }
 

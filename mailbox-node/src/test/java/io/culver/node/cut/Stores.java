@@ -1,6 +1,7 @@
 package io.culver.node.cut;
 
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.node.feature.standby.Hook;
 
@@ -13,11 +14,14 @@ interface Stores {
      */
     record Opened(Store plain, Store cut) {}
 
-    Stores MEMORY =
-            knife -> {
-                Store plain = MemoryStore.open();
-                return new Opened(plain, Hook.beforeAll(plain, () -> knife));
-            };
+    Stores MEMORY = inMemory(EncryptionConfig.NONE);
+
+    static Stores inMemory(EncryptionConfig encryption) {
+        return knife -> {
+            Store plain = MemoryStore.open(encryption);
+            return new Opened(plain, Hook.beforeAll(plain, () -> knife));
+        };
+    }
 
     Opened open(Knife knife);
 }

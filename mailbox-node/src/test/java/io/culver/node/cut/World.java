@@ -17,6 +17,8 @@ import io.culver.mailbox.contents.Upload;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StandbyWork;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.encryption.EncryptedStores;
+import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.Attempt;
@@ -39,6 +41,7 @@ import io.culver.proto.OctetsCodec;
 import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.storage.StoreLayout;
+import io.culver.storage.codec.MasterKeys;
 import io.culver.storage.codec.SealingKeys;
 import io.culver.testkit.ManualClock;
 import io.culver.testkit.bucket.FakeObjects;
@@ -48,6 +51,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -60,6 +64,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -109,6 +114,9 @@ final class World implements AutoCloseable {
     /** Rounds visit only the slices that have rows. The first one makes a node the leader. */
     final Set<DirectorySlice> usedSlices = new HashSet<>(DirectorySlice.ALL.subList(0, 1));
 
+    /** The lines of their file. */
+    final List<String> masterKeys = new CopyOnWriteArrayList<>(List.of(EncryptedStores.key(1)));
+
     volatile List<Peers.Node> peers = List.of();
     volatile boolean isPrepared;
 
@@ -121,7 +129,8 @@ final class World implements AutoCloseable {
     World(Stores stores, Path folder, Set<Scene.Trait> traits) {
         identities = traits.contains(Scene.Trait.SIGN_ON) ? SignOn.SOURCES : IdentitySources.NONE;
         this.folder = folder;
-        Stores.Opened opened = stores.open(knife);
+        Stores.Opened opened =
+                (traits.contains(Scene.Trait.MASTER_KEYS) ? withMasterKeys() : stores).open(knife);
         store = opened.plain();
         Optional<ObjectsConfig> objects =
                 traits.contains(Scene.Trait.BUCKET) ? Optional.of(bucket()) : Optional.empty();
@@ -154,6 +163,16 @@ final class World implements AutoCloseable {
         ada = accounts().find(ADA);
         bob = accounts().find(BOB);
         populate();
+    }
+
+    private Stores withMasterKeys() {
+        return Stores.inMemory(
+                new EncryptionConfig(
+                        new MasterKeys(() -> EncryptedStores.file(masterKeys)),
+                        NodeCatalogue.ALL.sections(),
+                        Duration.ZERO,
+                        clock,
+                        new SecureRandom()));
     }
 
     private ObjectsConfig bucket() {
