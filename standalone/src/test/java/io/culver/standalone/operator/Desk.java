@@ -65,8 +65,8 @@ final class Desk implements AutoCloseable {
     }
 
     /** A site that the caller closes. */
-    Site openStandby(Path data) throws IOException {
-        return new Site(data, clock);
+    Site openStandby(Path data, String... keys) throws IOException {
+        return new Site(data, clock, keys);
     }
 
     <T> Optional<T> any(List<T> all) {

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * </ol>
  */
 final class HoldSimulation {
-    /** The standby's simulation switches sites under hold. The other three destroy nothing. */
+    /** The standby's simulation switches sites under hold. The others destroy nothing. */
     static final Set<Step> LEFT_OUT =
             Set.of(
                     Step.SWITCH_SITES,
@@ -38,6 +38,7 @@ final class HoldSimulation {
                     Step.TASK,
                     Step.ACT_FOR_OTHERS,
                     Step.LOCK_OUT,
+                    Step.ENCRYPT,
                     Step.HAND_NAME_ON);
 
     /** The steps are dealt to this many seeds in a row, from seed 0 on. */
@@ -164,7 +165,14 @@ final class HoldSimulation {
             case RELEASE -> matter().filter(officers::releaseLate).isPresent();
             case SEARCH -> matter().filter(officers::search).isPresent();
             case EXPORT -> matter().map(officers::export).isPresent();
-            case SWITCH_SITES, LOSE_SITE, CANCEL, TASK, ACT_FOR_OTHERS, LOCK_OUT, HAND_NAME_ON ->
+            case SWITCH_SITES,
+                    LOSE_SITE,
+                    CANCEL,
+                    TASK,
+                    ACT_FOR_OTHERS,
+                    LOCK_OUT,
+                    ENCRYPT,
+                    HAND_NAME_ON ->
                     throw new IllegalArgumentException(step.name());
         };
     }
@@ -254,6 +262,10 @@ final class HoldSimulation {
         var _ = outwait();
         for (Twins twins : world.installations) {
             inspect(twins, List.of(Twins.ROOT));
+            if (twins.isEncrypted()) {
+                world.pass(Duration.ofDays(8));
+                twins.rotateMasterKey(world.clock);
+            }
             twins.requireEqualStores(world.words.keySet());
         }
     }

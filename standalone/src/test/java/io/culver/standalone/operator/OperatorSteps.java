@@ -171,6 +171,7 @@ final class OperatorSteps {
 
     boolean rotateKey() throws IOException {
         backups.remove(here()); // it needs the old key
+        here().rotateMasterKey(world.clock);
         here().rotateKey();
         return true;
     }

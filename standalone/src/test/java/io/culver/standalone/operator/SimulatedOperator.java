@@ -49,6 +49,7 @@ final class SimulatedOperator {
     private final List<Pack> packs = new ArrayList<>();
     private final List<Backup> backups = new ArrayList<>();
     private final Set<Step> succeeded = EnumSet.noneOf(Step.class);
+    private final MasterKeyFile masters;
     private int files;
 
     private record Pack(Path file, Expected account, Map<String, Object> carried) {}
@@ -58,8 +59,12 @@ final class SimulatedOperator {
     private SimulatedOperator(Desk desk, Path folder) throws IOException {
         this.desk = desk;
         this.folder = folder;
-        String[] keys = Intrusion.keys();
-        sites = List.of(desk.open(folder.resolve("a"), keys), desk.open(folder.resolve("b"), keys));
+        masters = new MasterKeyFile(folder.resolve("master-keys"));
+        // One is encrypted from the start. The other is plain, and perhaps mixed later.
+        sites =
+                List.of(
+                        desk.open(folder.resolve("a"), masters.settings(true, Intrusion.keys())),
+                        desk.open(folder.resolve("b"), masters.settings(false, Intrusion.keys())));
         old = desk.open(folder.resolve("old"));
     }
 
@@ -127,9 +132,10 @@ final class SimulatedOperator {
                     case TO_BUCKET -> desk.run(site, "objects move", _ -> {});
                     case FROM_BUCKET -> desk.run(site, "objects return", _ -> {});
                     case KILL -> kill(site);
+                    case ENCRYPT -> desk.run(site, masters.nextCommand(site), _ -> {});
                     case SWITCH_SITES, LOSE_SITE ->
                             declareOriginal(site)
-                                    && new SiteSwitch(desk, site)
+                                    && new SiteSwitch(desk, site, masters)
                                             .run(newFile(), step == Step.LOSE_SITE);
                     default -> account.isPresent() && take(step, site, account.get());
                 };

@@ -13,13 +13,13 @@ import java.util.function.Predicate;
  * Gives a site a standby, lets that take over, and takes the role back. The model expects nothing
  * else afterwards.
  */
-record SiteSwitch(Desk desk, Site site) {
+record SiteSwitch(Desk desk, Site site, MasterKeyFile masters) {
     boolean run(Path data, boolean isForced) throws IOException {
         desk.story.add(
                 site + (isForced ? ": is lost, and returns" : ": switches to a standby and back"));
         Eventually.eventually(
                 () -> site.must("cluster status").contains("tasks: 0 running, 0 waiting"));
-        try (Site standby = desk.openStandby(data)) {
+        try (Site standby = desk.openStandby(data, masters.settings(true))) {
             standby.must(site.invite());
             site.awaitStandby();
             Predicate<Fate> isShipped = it -> it.standby() == Fate.Standby.SHIPPED;
@@ -48,7 +48,7 @@ record SiteSwitch(Desk desk, Site site) {
             standby.accounts.putAll(site.accounts);
             assertTrue(desk.run(standby, "site status", _ -> {}));
             site.accounts.putAll(standby.accounts);
-            site.must(standby.invite());
+            site.must(standby.invite() + " --allow-plain");
             hand(standby, site);
         }
         var _ = site.invite();

@@ -41,6 +41,8 @@ enum Step {
     LOCK_OUT(2, "console lock-out"),
     HAND_NAME_ON(1),
     ACT_FOR_OTHERS(1, "account acts-for-others"),
+    /** Enables encryption, or else rotates its key. */
+    ENCRYPT(2, "encryption enable", "encryption rotate"),
     INDEX(3, "search rebuild"),
 
     /** Only {@link HoldSimulation} takes the following steps, as they need time to pass. */
@@ -61,7 +63,7 @@ enum Step {
     ERASE(0, "site erase"),
     REMOVE_DOMAIN(0, "domain remove"),
     FOLLOW(0, "account open"),
-    ROTATE_KEY(0),
+    ROTATE_KEY(0, "encryption retire"),
     HOLD(0, "hold add"),
     RELEASE(0, "hold release", "hold approve", "hold withdraw"),
     SEARCH(0, "hold search"),

@@ -71,15 +71,17 @@ final class Twin implements AutoCloseable {
         void on(Twin twin) throws IOException;
     }
 
-    Twin(Path data, Clock clock, Path keyFile) throws IOException {
+    Twin(Path data, Clock clock, Path keyFile, MasterKeyFile masters) throws IOException {
         keys =
                 List.of(
-                        "site.port=",
-                        "site.pause=10s",
-                        "pop3.enabled=false",
-                        "mailbox.swept-accounts-per-second=0",
-                        "objects.endpoint=" + bucket.endpoint(),
-                        "objects.keys=" + keyFile);
+                        masters.settings(
+                                false,
+                                "site.port=",
+                                "site.pause=10s",
+                                "pop3.enabled=false",
+                                "mailbox.swept-accounts-per-second=0",
+                                "objects.endpoint=" + bucket.endpoint(),
+                                "objects.keys=" + keyFile));
         site = new Site(data, clock, keys.toArray(String[]::new));
         connect();
     }

@@ -8,14 +8,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.mailbox.MailParts;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import io.culver.node.admin.lastbackup.LastBackup;
 import io.culver.standalone.erasure.Traces;
 import io.culver.storage.catalogue.Section;
 import io.culver.testkit.Eventually;
+import io.culver.testkit.ManualClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
@@ -49,14 +52,16 @@ final class Twins implements AutoCloseable {
     final Custody custody = new Custody();
 
     private final Path keyFile;
+    private final MasterKeyFile masters;
     private final List<String> story;
     private int keys;
 
     Twins(Path folder, Clock clock, List<String> story) throws IOException {
         this.story = story;
         keyFile = Files.writeString(Files.createDirectories(folder).resolve("keys"), key(keys));
-        held = new Twin(folder.resolve("held"), clock, keyFile);
-        free = new Twin(folder.resolve("free"), clock, keyFile);
+        masters = new MasterKeyFile(folder.resolve("master-keys"));
+        held = new Twin(folder.resolve("held"), clock, keyFile, masters);
+        free = new Twin(folder.resolve("free"), clock, keyFile, masters);
         each(it -> it.administrator("add", ROOT, Map.of()));
         for (String officer : List.of(Officers.FIRST, Officers.SECOND)) {
             each(it -> it.administrator("add", officer, Map.of("rights", List.of("holds"))));
@@ -141,6 +146,27 @@ final class Twins implements AutoCloseable {
         each(Twin::restart);
         custody.duties.forEach(
                 it -> assertDoesNotThrow(() -> readAll(it.account()), Officers.LOST + it.matter()));
+    }
+
+    boolean isEncrypted() {
+        return held.site.must("encryption status --summary").contains("encryption: on");
+    }
+
+    /** Encrypts both stores if they are plain, and shreds what it can with a new master key. */
+    void rotateMasterKey(ManualClock clock) throws IOException {
+        assertTrue(isEncrypted() || operate(_ -> masters.enable()));
+        masters.addKey();
+        assertTrue(operate(_ -> masters.rotate()));
+        clock.advance(Duration.ofSeconds(2));
+        each(it -> new LastBackup(clock.instant()).writeTo(it.site.registry()));
+        List<Integer> keys = masters.numbers();
+        // It is refused in the week after a restore.
+        if (keys.stream()
+                .skip(1)
+                .allMatch(
+                        it -> operate(_ -> "encryption retire " + MasterKeyFile.fingerprint(it)))) {
+            masters.set(keys.subList(0, 1));
+        }
     }
 
     /** An export would retry for minutes before it reports a missing key. */

@@ -1,0 +1,85 @@
+package io.culver.standalone.http;
+
+import static io.culver.standalone.http.WholeAccountContract.run;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.culver.model.AccountId;
+import io.culver.standalone.erasure.ScannedRows;
+import io.culver.standalone.erasure.Traces;
+import io.culver.testkit.Eventually;
+import io.culver.testkit.bucket.FakeS3;
+import io.culver.testkit.net.ReservedPort;
+import io.culver.testkit.net.SmtpSink;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** By marker words: what a plain store shows of an account, an encrypted one does not. */
+@Timeout(600)
+abstract class HiddenWordsContract {
+    private static final List<String> WORDS =
+            Stream.of(
+                            "folder keyword annotation subject body expunged script undelivered absence signature forward"
+                                    .split(" ", -1))
+                    .map(MarkedAccount::word)
+                    .toList();
+
+    @TempDir Path folder;
+
+    abstract Map<String, Object> storeSettings(String site);
+
+    /** Searches the rows, files and backups of a store, while its server runs. */
+    abstract Traces inStore(Traces traces, String site) throws IOException;
+
+    @Test
+    void onlyAPlainStoreShowsThem() throws Exception {
+        Path key =
+                Files.writeString(
+                        folder.resolve("key"), Base64.getEncoder().encodeToString(new byte[32]));
+        assertEquals(
+                Map.of(),
+                use(
+                                "encrypted",
+                                Map.of(
+                                        "culver.mailbox.master-keys",
+                                        key.toString(),
+                                        "culver.mailbox.encrypt-new-store",
+                                        true))
+                        .places());
+        assertEquals(List.of(), use("plain", Map.of()).missing());
+    }
+
+    private Traces use(String site, Map<String, Object> encryption) throws Exception {
+        int relayPort = ReservedPort.next();
+        try (var pushes = new PushService();
+                var _ = new SmtpSink(relayPort, "SIZE 1000000");
+                var bucket = new FakeS3()) {
+            Map<String, Object> settings = new HashMap<>(storeSettings(site));
+            settings.putAll(bucket.settings("culver.objects"));
+            settings.putAll(WholeAccountContract.features(relayPort));
+            settings.putAll(encryption);
+            Path data = folder.resolve(site);
+            try (ServedApi api = JmapUser.serve(data, settings, Clock.systemUTC())) {
+                var _ = new MarkedAccount(api, pushes);
+                run(data, "objects move");
+                run(data, "search rebuild " + MarkedAccount.NAME);
+                ScannedRows rows = ScannedRows.of(api.server);
+                AccountId id = rows.record(MarkedAccount.NAME).entry().account();
+                Eventually.eventually(
+                        () -> rows.core().mail().indexCopies().find(id).copy().isPresent());
+                rows.core().mail().owners().evictAll(); // saves their checkpoints
+                run(data, "account verify --content " + MarkedAccount.NAME);
+                return inStore(new Traces().words(WORDS), site).inBucket(bucket);
+            }
+        }
+    }
+}
