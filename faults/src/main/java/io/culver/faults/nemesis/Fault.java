@@ -9,6 +9,7 @@ import static io.culver.faults.nemesis.Requirement.EMBEDDED;
 import static io.culver.faults.nemesis.Requirement.FIREWALL;
 import static io.culver.faults.nemesis.Requirement.LOOP_DEVICES;
 import static io.culver.faults.nemesis.Requirement.MAILBOXES;
+import static io.culver.faults.nemesis.Requirement.MASTER_KEYS;
 import static io.culver.faults.nemesis.Requirement.MEMORY_GROUPS;
 import static io.culver.faults.nemesis.Requirement.MOUNTS;
 import static io.culver.faults.nemesis.Requirement.RING;
@@ -87,7 +88,11 @@ public enum Fault {
     F50("buckets lose, delay and repeat writes", BucketFaults::badWrites, BUCKETS),
     F51("buckets return wrong octets", BucketFaults::badReads, BUCKETS),
     F52("a bucket loses old objects", BucketFaults::lostObjects, BUCKETS),
-    F53("a bucket is empty, or another's", BucketFaults::otherOwner, BUCKETS);
+    F53("a bucket is empty, or another's", BucketFaults::otherOwner, BUCKETS),
+    F54(
+            "encryption is enabled, or its master key is rotated",
+            it -> it.cluster().nextMasterKey(),
+            MASTER_KEYS);
 
     private final String what;
     private final Injection injection;

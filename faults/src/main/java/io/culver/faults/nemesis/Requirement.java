@@ -19,6 +19,8 @@ enum Requirement {
     RING("--cassandra 3 or more", it -> it.cassandras() > 2),
     /** Mail then moves to buckets during the whole storm. */
     BUCKETS("nothing", _ -> true),
+    /** Versions before 0.7 then refuse the store. */
+    MASTER_KEYS("nothing", _ -> true),
     FIREWALL("root and iptables", _ -> isRoot() && isThere("iptables")),
     SOCKETS("root and ss of iproute2", _ -> isRoot() && isThere("ss")),
     MOUNTS("root, to mount a tmpfs", _ -> isRoot() && isThere("mount")),

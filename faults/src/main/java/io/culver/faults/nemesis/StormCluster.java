@@ -58,6 +58,7 @@ public final class StormCluster implements AutoCloseable {
 
     private Optional<PowerCutDisk> disk = Optional.empty();
     private Optional<StormBuckets> buckets = Optional.empty();
+    private Optional<StormKeys> keys = Optional.empty();
 
     private StormCluster(
             ClusterSetting setting,
@@ -116,6 +117,9 @@ public final class StormCluster implements AutoCloseable {
         ports(checkouts.isEmpty() ? setting.frontends() : 0, jmapPorts);
         if (anyNeeds(Requirement.BUCKETS)) {
             buckets = Optional.of(new StormBuckets());
+        }
+        if (anyNeeds(Requirement.MASTER_KEYS)) {
+            keys = Optional.of(new StormKeys(folder.resolve("master-keys")));
         }
         if (setting.isEmbedded()) {
             if (anyNeeds(Requirement.LOOP_DEVICES)) {
@@ -250,6 +254,7 @@ public final class StormCluster implements AutoCloseable {
                 + (jmapPorts.isEmpty()
                         ? ""
                         : "  jmap: {enabled: true, port: " + jmapPorts.get(imap) + "}\n")
+                + keys.map(StormKeys::configuration).orElse("")
                 + buckets.map(StormBuckets::configuration).orElse("");
     }
 
@@ -297,6 +302,11 @@ public final class StormCluster implements AutoCloseable {
     /** The disk of the embedded store, if a fault cuts its power. */
     PowerCutDisk disk() throws IOException {
         return disk.orElseThrow(() -> new IOException("no file system could be mounted"));
+    }
+
+    /** Enables encryption, or else rotates its key. Returns which. */
+    String nextMasterKey() throws IOException, InterruptedException {
+        return keys.orElseThrow().next(this::administration);
     }
 
     Optional<StormBuckets> buckets() {

@@ -162,7 +162,9 @@ record StormOptions(
             List<Fault> possible = new ArrayList<>();
             for (Fault fault : Fault.values()) {
                 String obstacle = fault.obstacle(cluster);
-                if (fault.needs(Requirement.RING) || fault.needs(Requirement.BUCKETS)) {
+                if (fault.needs(Requirement.RING)
+                        || fault.needs(Requirement.BUCKETS)
+                        || fault.needs(Requirement.MASTER_KEYS)) {
                     System.out.println("left out: " + fault + ", which must be named in --faults");
                 } else if (obstacle.isEmpty()) {
                     possible.add(fault);

@@ -63,6 +63,17 @@ class StormIT {
 
     @Test
     @Proof
+    void nothingIsViolatedWhileEncryptionIsEnabledAndRotatedTwice() throws Exception {
+        new BriefStorm(folder)
+                .assertNoViolation(
+                        new ClusterSetting(1, 2, 1, 1, false),
+                        List.of(Fault.F54, Fault.F2, Fault.F54, Fault.F50, Fault.F54, Fault.F6),
+                        Duration.ofSeconds(2),
+                        Duration.ofSeconds(3));
+    }
+
+    @Test
+    @Proof
     void nothingIsViolatedByPowerCutsOrADamagedLog() throws Exception {
         String obstacle = Fault.F43.obstacle(ClusterSetting.EMBEDDED);
         assumeTrue(obstacle.isEmpty(), obstacle);
