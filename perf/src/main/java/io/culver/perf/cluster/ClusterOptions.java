@@ -24,10 +24,11 @@ record ClusterOptions(
         Optional<Path> mail,
         Optional<Path> checkout,
         boolean hasJames,
+        boolean hasEncrypted,
         List<Integer> chunkLengths) {
     static final String USAGE =
             "perf/cluster [--quick] [--only ROW,…] [--minutes N] [--mail MBOX] [--checkout DIR]"
-                    + " [--james] [--replicas N] [--chunk-length KIB,…]";
+                    + " [--james] [--encrypted] [--replicas N] [--chunk-length KIB,…]";
 
     /** About when the row {@code late-poll} is due. */
     private static final int MINUTES = 18;
@@ -52,6 +53,7 @@ record ClusterOptions(
         Set<Row> only = EnumSet.noneOf(Row.class);
         boolean isQuick = false;
         boolean hasJames = false;
+        boolean hasEncrypted = false;
         int minutes = MINUTES;
         int replicas = 1;
         Optional<Path> mail = Optional.empty();
@@ -63,6 +65,7 @@ record ClusterOptions(
             switch (option) {
                 case "--quick" -> isQuick = true;
                 case "--james" -> hasJames = true;
+                case "--encrypted" -> hasEncrypted = true;
                 case "--only" -> values(option, rest).map(Row::parse).forEach(only::add);
                 case "--minutes" -> minutes = whole(option, value(option, rest), 600);
                 case "--replicas" -> replicas = whole(option, value(option, rest), 5);
@@ -85,6 +88,7 @@ record ClusterOptions(
                 mail,
                 checkout,
                 hasJames,
+                hasEncrypted,
                 chunkLengths);
     }
 

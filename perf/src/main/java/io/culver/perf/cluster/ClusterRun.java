@@ -37,6 +37,11 @@ final class ClusterRun implements AutoCloseable {
             startCulver(
                     Results.OURS + ", " + length + " KiB", home, directory, OptionalInt.of(length));
         }
+        if (options.hasEncrypted()) {
+            CulverSite site = newSite(home, directory);
+            site.encryptAtRest();
+            start(Results.OURS + ", encrypted", site, OptionalInt.empty());
+        }
         if (options.checkout().isPresent()) {
             startCulver("Culver before", options.checkout().get(), directory, OptionalInt.empty());
         }
@@ -48,8 +53,16 @@ final class ClusterRun implements AutoCloseable {
 
     private void startCulver(String name, Path checkout, Path directory, OptionalInt chunkLength)
             throws IOException, InterruptedException {
+        start(name, newSite(checkout, directory), chunkLength);
+    }
+
+    private CulverSite newSite(Path checkout, Path directory) throws IOException {
+        return new CulverSite(bench, checkout, directory.resolve("culver" + culvers.size()));
+    }
+
+    private void start(String name, CulverSite site, OptionalInt chunkLength)
+            throws IOException, InterruptedException {
         announce("starting " + name);
-        var site = new CulverSite(bench, checkout, directory.resolve("culver" + culvers.size()));
         site.start(chunkLength);
         culvers.add(new CulverSubject(name, site, bench));
         subjects.add(culvers.getLast());

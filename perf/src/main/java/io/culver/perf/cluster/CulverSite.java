@@ -18,9 +18,12 @@ import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +62,15 @@ final class CulverSite implements AutoCloseable {
                         String.valueOf(directory.getFileName()));
         mailbox = cluster.mailboxes().getFirst();
         statements = new Statements(cluster.proxy());
+    }
+
+    /** To be called before the start. */
+    void encryptAtRest() throws IOException {
+        byte[] key = new byte[32];
+        new SecureRandom().nextBytes(key);
+        Path file = Files.createDirectories(directory).resolve("master-keys");
+        mailbox.set("mailbox.master-keys", Files.write(file, Base64.getEncoder().encode(key)));
+        mailbox.set("mailbox.encrypt-new-store", true);
     }
 
     void start(OptionalInt chunkLength) throws IOException, InterruptedException {
