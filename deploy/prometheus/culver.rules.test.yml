@@ -437,3 +437,16 @@ tests:
             exp_annotations:
               summary: "Downloads and uploads fill the memory of c"
               runbook: docs/operating/repair.md#too-many-transfers
+
+  - name: a missing key is named at once
+    interval: 1m
+    input_series:
+      - {series: 'culver_missing_encryption_key{job="culver", instance="a", key="data key of account 7"}', values: '1x3'}
+    alert_rule_test:
+      - alertname: CulverEncryptionKeyMissing
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: culver, key: data key of account 7}
+            exp_annotations:
+              summary: "A key for stored mail is missing: data key of account 7"
+              runbook: docs/operating/encryption.md#if-a-key-is-missing

@@ -46,6 +46,13 @@ groups:
         annotations:
           summary: "A tenth of the short commands or deliveries take seconds"
           runbook: docs/operating/repair.md#culver-is-slow
+      - alert: CulverEncryptionKeyMissing
+        expr: >-
+          max by (job, namespace, key) (culver_missing_encryption_key) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "A key for stored mail is missing: {{ $labels.key }}"
+          runbook: docs/operating/encryption.md#if-a-key-is-missing
       - alert: CulverStoreAway
         expr: >-
           max by (job, namespace) (culver_store_responds) == 0
