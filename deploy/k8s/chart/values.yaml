@@ -14,6 +14,9 @@ issuer: ""
 # Your secret with the keys credential-keys, cassandra-password and cassandra-authority.pem. The chart never changes it.
 secret: mailbox
 
+# Encrypts all mail with the key master-keys of that secret. A store that has accounts also needs "culver encryption enable".
+encryption: false
+
 # What culver.yml has below "culver:".
 config: {}
 
@@ -79,6 +82,8 @@ bucket:
   port: 443
   # With the keys access-key and secret-key. Empty for the secret above. Not used with config.objects.role.
   secret: ""
+  # Whether the secret above has objects-keys, to encrypt the keys that open the bucket. Not needed with "encryption".
+  keys: false
 
 # A backup each night, of a Cassandra in cassandra.namespace.
 backup:

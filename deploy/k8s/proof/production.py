@@ -39,7 +39,7 @@ def differences(image: str, tools: str, endpoint: str, network: str) -> Any:
     api = json.loads(run("kubectl", "-n", "default", "get", "endpointslice", "kubernetes", "-o", "json"))["endpoints"][0]["addresses"]
     repository, tag = image.rsplit(":", 1)
     # Mail reaches the bucket at once, and is then only there.
-    objects = {"keys": "/etc/culver/secrets/objects-keys", "settle": "0s", "delete-after": "0s", "delete-rows": True, "single-copy": True}
+    objects = {"settle": "0s", "delete-after": "0s", "delete-rows": True, "single-copy": True}
     return {
         # The test cluster has no cert-manager, Prometheus Operator or load balancer.
         "issuer": "",
@@ -48,7 +48,8 @@ def differences(image: str, tools: str, endpoint: str, network: str) -> Any:
         "image": {"repository": repository, "tag": tag},
         "cassandra": {"image": tools},
         "config": {"cassandra": {"datacenter": "datacenter1", "replication-factor": 2}, "objects": objects, "warm-up": False},
-        "bucket": {"name": "mail", "endpoint": endpoint, "networks": [network]},
+        "bucket": {"name": "mail", "endpoint": endpoint, "networks": [network], "keys": True},
+        "encryption": True,
         "backup": {"claim": "backup", "keep": 1, "kubectlImage": tools, "apiNetworks": [it + "/32" for it in api]},
         "all": {"replicas": 1, "resources": {"requests": {"cpu": "10m", "memory": "256Mi"}, "limits": {"cpu": 1, "memory": "1536Mi"}}},
         "mailbox": {"replicas": 2},
@@ -61,9 +62,10 @@ def install(release: Release) -> None:
     Path("culver").write_text(f'#!/bin/sh\nexec "{ROOT}/culver" "$@"\n')
     Path("culver").chmod(0o700)
     run("openssl", "req", "-x509", "-nodes", "-subj", "/CN=imap.example.org", "-keyout", "key.pem", "-out", "chain.pem")
-    Path("objects-keys").write_text(run("openssl", "rand", "-base64", "32"))
+    for name in "objects-keys", "master-keys":
+        Path(name).write_text(run("openssl", "rand", "-base64", "32"))
     key, namespace, secret, *helm = printed("deploy/k8s/README.md", "Production")
-    type_in(key, namespace, secret + " --from-file=access-key --from-file=secret-key --from-file=objects-keys")
+    type_in(key, namespace, secret + " --from-file=access-key --from-file=secret-key --from-file=objects-keys --from-file=master-keys")
     release.kubectl("create", "-f", "backup-volume.yaml")
     type_in(*printed("deploy/k8s/README.md", "Secrets"), *helm)
 
@@ -118,10 +120,10 @@ def files(storage: Path) -> dict[Path, str]:
 def refuses_other_keys(release: Release) -> None:
     """The secret changes in place, which no template can notice."""
     right = release.get("secret/mailbox")["data"]
-    for name, other in ("credential-keys", "objects-keys"), ("objects-keys", "credential-keys"):
+    for name, other in ("credential-keys", "objects-keys"), ("objects-keys", "credential-keys"), ("master-keys", "objects-keys"):
         release.kubectl("patch", "secret/mailbox", "-p", json.dumps({"data": {**right, name: right[other]}}))
         refusal = release.refusal("lmtp.replicas=1")
-        require("the store needs keys" in refusal, refusal)
+        require("the store needs keys" in refusal or "is encrypted with master key" in refusal, refusal)
     release.kubectl("patch", "secret/mailbox", "-p", json.dumps({"data": right}))
     report("the hook refuses each wrong key")
 
@@ -208,6 +210,7 @@ def production(image: str, tools: str, network: str, address: str, directory: Pa
     restore(release, values)
     require({it: contents(release, it) for it in ACCOUNTS} == mail, "the restored mail differs")
     log_in(release, ACCOUNTS[0], app_password).logout()
+    require("accounts with plain data: 0 of" in culver(release, "encryption", "status"), "the store is not encrypted")
     report("each message is back, with its flags, date and UID")
 
     back_up(release, "second")

@@ -44,6 +44,10 @@ sets:
   objects.region: {{ quote $v.bucket.region }}
   {{- end }}
 prefers:
+  {{- if $v.encryption }}
+  mailbox.master-keys: /etc/culver/secrets/master-keys
+  mailbox.encrypt-new-store: "true"
+  {{- end }}
   {{- if $v.console.host }}
   console.address: https://{{ $v.console.host }}
   {{- end }}
@@ -55,6 +59,9 @@ prefers:
   objects.secret-key-file: /etc/culver/bucket/secret-key
   {{- end }}
   objects.early-kibibytes: "128"
+  {{- if $v.bucket.keys }}
+  objects.keys: /etc/culver/secrets/objects-keys
+  {{- end }}
   {{- end }}
 {{- else }}
   store: cassandra

@@ -12,6 +12,9 @@
     {{- fail "config.cassandra.replication-factor: with one replica, one lost disk loses mail; give 3" }}
   {{- end }}
 {{- end }}
+{{- if and $v.trial (or $v.encryption $v.bucket.keys) }}
+  {{- fail "encryption and bucket.keys need a key from your secret, which a trial does not use" }}
+{{- end }}
 {{- range $key, $value := $config }}
   {{- if or (regexMatch "[.-]port$" $key) (has $key (list "role" "data" "search.name")) }}
     {{- fail (printf "config.%s: the chart's pods and services rely on their own value; take it out" $key) }}

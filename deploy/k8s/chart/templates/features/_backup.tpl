@@ -4,7 +4,7 @@ app.kubernetes.io/name: culver-backup
 app.kubernetes.io/component: backup
 {{- end }}
 
-{{/* The spec of a pod that has the backup's storage and kubectl. Its container gets .args. */}}
+{{/* The spec of a pod that has the backup's storage and kubectl. Its container gets .args, and master keys if .decrypts. */}}
 {{- define "culver.backupPod" -}}
 {{- $v := .root.Values -}}
 restartPolicy: Never
@@ -41,6 +41,10 @@ containers:
       - name: CASSANDRA_CONTAINER
         value: {{ $v.backup.container }}
       {{- include "culver.variables" (include "culver.cassandraKeys" .root | fromYaml) | trim | nindent 6 }}
+      {{- if .decrypts }}
+      - name: CULVER_MAILBOX_MASTER_KEYS
+        value: /etc/culver/secrets/master-keys
+      {{- end }}
     # A quarter of the limit is heap. The rest is for up to 64 processes of kubectl.
     resources: {requests: {cpu: 200m, memory: 512Mi}, limits: {memory: 4Gi}}
     volumeMounts:
@@ -65,6 +69,9 @@ volumes:
       items:
         - {key: cassandra-password, path: cassandra-password}
         - {key: cassandra-authority.pem, path: cassandra-authority.pem}
+        {{- if .decrypts }}
+        - {key: master-keys, path: master-keys}
+        {{- end }}
   - {name: data, emptyDir: {}}
   - {name: tmp, emptyDir: {}}
 {{- end }}

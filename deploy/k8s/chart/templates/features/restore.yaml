@@ -2,7 +2,7 @@
 {{- $args := list "restore" "--config=/etc/culver/config/culver.yml" "--on=sh /etc/culver/backup/on-node {}" }}
 {{- $args = concat $args (list (print "--loader=" .Values.backup.loader) .Values.restore) }}
 {{- with .Values.backup.cluster }}{{ $args = append $args (print "--from-cluster=" .) }}{{ end }}
-{{- $pod := include "culver.backupPod" (dict "root" . "args" $args) }}
+{{- $pod := include "culver.backupPod" (dict "root" . "args" $args "decrypts" .Values.encryption) }}
 # Mailbox pods wait until this Job has loaded the keyspace.
 apiVersion: batch/v1
 kind: Job

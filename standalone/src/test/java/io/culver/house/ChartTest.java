@@ -178,6 +178,34 @@ class ChartTest {
     }
 
     @Test
+    void masterKeysReachMailboxPodsAndRestoresButNoBackup()
+            throws IOException, InterruptedException {
+        for (String job : List.of("restore=/backup/culver", "restoreAccount.name=ada")) {
+            List<String> readers =
+                    chart(FEATURES + " --set encryption=true," + job).entrySet().stream()
+                            .filter(it ->
+                                    it.getValue().path("spec").toString().contains("master-keys"))
+                            .map(it -> it.getKey().replaceFirst("-[0-9a-f]{6}$", ""))
+                            .toList();
+            assertEquals(
+                    List.of(
+                            "Deployment mailbox",
+                            "Job culver-check",
+                            job.contains("Account") ? "Job restore-account" : "Job restore"),
+                    readers);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"zones=true, true", "bucket.keys=true, false", "encryption=true, false"})
+    void warnsIfTheKeysOfTheBucketAreStoredInPlain(String value, boolean warns)
+            throws IOException, InterruptedException {
+        String notes =
+                run(0, "helm install mail chart --dry-run=client " + FEATURES + " --set " + value);
+        assertEquals(warns, notes.contains("keys to the bucket's mail in plain"));
+    }
+
+    @Test
     void aRestoreKeepsEverybodyOutAndItsEndRestartsNoPod()
             throws IOException, InterruptedException {
         Map<String, JsonNode> open = chart(FEATURES + " --set all.maxReplicas=9");
