@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.store.CoreSections;
@@ -13,6 +14,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.admin.lastbackup.LastBackup;
+import io.culver.testkit.Eventually;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
 import java.io.IOException;
@@ -115,11 +117,11 @@ abstract class EncryptionContract {
         AccountId id = site.idOf(name).orElseThrow();
         site.must("account delete --now " + name);
         MailboxService core = site.rows().core();
-        core.accounts()
-                .store()
-                .directory()
-                .findDeletion(id)
-                .ifPresent(it -> core.removal().remove(it, () -> {}));
+        AccountDirectory directory = core.accounts().store().directory();
+        Eventually.eventually(() -> {
+            directory.findDeletion(id).ifPresent(it -> core.removal().remove(it, () -> {}));
+            return directory.findDeletion(id).isEmpty() || core.mail().owners().guard().keeps(id);
+        });
     }
 
     static Optional<Registry.Row> keyOf(Site site, AccountId account) {
