@@ -8,6 +8,8 @@ import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.random.RandomGenerator;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -28,6 +30,9 @@ public final class SealingKey {
 
     /** By how much sealing makes a value larger. */
     public static final int OVERHEAD = NONCE_OCTETS + TAG_OCTETS;
+
+    /** Making a cipher costs as much as decrypting a small value, and a list has thousands. */
+    private static final Queue<Cipher> OPENERS = new ArrayBlockingQueue<>(16);
 
     private final SecretKeySpec key;
 
@@ -83,7 +88,7 @@ public final class SealingKey {
     private Octets seal(ByteBuffer value, byte[] place, byte[] nonce) {
         ByteBuffer sealed = ByteBuffer.allocate(value.remaining() + OVERHEAD).put(nonce);
         try {
-            cipher(Cipher.ENCRYPT_MODE, nonce, place).doFinal(value, sealed);
+            prepare(newCipher(), Cipher.ENCRYPT_MODE, nonce, place).doFinal(value, sealed);
             return Octets.wrap(sealed.array());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java has AES-GCM", e);
@@ -98,11 +103,12 @@ public final class SealingKey {
         byte[] octets = stored.shared();
         byte[] nonce = Arrays.copyOfRange(octets, offset, offset + NONCE_OCTETS);
         try {
-            return Optional.of(
-                    Octets.wrap(
-                            cipher(Cipher.DECRYPT_MODE, nonce, place)
-                                    .doFinal(
-                                            octets, offset + NONCE_OCTETS, length - NONCE_OCTETS)));
+            Cipher used = OPENERS.poll();
+            Cipher cipher =
+                    prepare(used == null ? newCipher() : used, Cipher.DECRYPT_MODE, nonce, place);
+            byte[] plain = cipher.doFinal(octets, offset + NONCE_OCTETS, length - NONCE_OCTETS);
+            var _ = OPENERS.offer(cipher);
+            return Optional.of(Octets.wrap(plain));
         } catch (AEADBadTagException _) {
             return Optional.empty();
         } catch (GeneralSecurityException e) {
@@ -110,8 +116,12 @@ public final class SealingKey {
         }
     }
 
-    private Cipher cipher(int mode, byte[] nonce, byte[] place) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    private static Cipher newCipher() throws GeneralSecurityException {
+        return Cipher.getInstance("AES/GCM/NoPadding");
+    }
+
+    private Cipher prepare(Cipher cipher, int mode, byte[] nonce, byte[] place)
+            throws GeneralSecurityException {
         cipher.init(mode, key, new GCMParameterSpec(Byte.SIZE * TAG_OCTETS, nonce));
         cipher.updateAAD(place);
         return cipher;
