@@ -64,7 +64,8 @@ class Cassandra:
         self.run("ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 2}")
         self.start("second", image, storage, self.address)
         Path("cassandra-password").write_text("a secret of the proof")
-        self.run("CREATE ROLE culver WITH LOGIN = true AND PASSWORD = 'a secret of the proof'")
+        role = "CREATE ROLE IF NOT EXISTS culver WITH LOGIN = true AND PASSWORD = 'a secret of the proof'"
+        wait_for("the first node to see the second", lambda: not self.failure(role))
         self.run("GRANT CREATE ON ALL KEYSPACES TO culver")
         self.run("GRANT SELECT ON KEYSPACE system_views TO culver")
 
