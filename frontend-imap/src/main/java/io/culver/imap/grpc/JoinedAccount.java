@@ -3,6 +3,7 @@ package io.culver.imap.grpc;
 import io.culver.imap.store.Account;
 import io.culver.imap.store.AccountEmails;
 import io.culver.imap.store.AppendSession;
+import io.culver.imap.store.AtOnce;
 import io.culver.imap.store.MailboxNamespace;
 import io.culver.imap.store.OpenLogin;
 import io.culver.imap.store.OpenMailbox;
@@ -170,22 +171,31 @@ final class JoinedAccount implements Account {
         }
         Map<MailboxName, ListedMailbox> all = new TreeMap<>();
         mine.mailboxes().forEach(it -> all.put(it.name(), it));
+        List<AccountView> elsewhere = new ArrayList<>();
+        Consumer<ListedMailbox> add = it -> all.merge(it.name(), it, JoinedAccount::merge);
         for (AccountView owner : listed) {
             List<ListedMailbox> shared = mine.shared().get(owner);
             if (shared == null) {
-                List<MailboxBranch> stored = owner.toStoredBranches(branches);
-                shared =
-                        ofOther(others.apply(owner), it -> it.listing().list(stored).mailboxes())
-                                .orElse(List.of());
+                elsewhere.add(owner);
+            } else {
+                shared.forEach(add);
             }
-            shared.forEach(it -> all.merge(it.name(), it, JoinedAccount::merge));
         }
+        AtOnce.read(elsewhere, it -> sharedBy(it, branches)).forEach(it -> it.forEach(add));
         return List.copyOf(all.values());
+    }
+
+    private List<ListedMailbox> sharedBy(AccountView owner, List<MailboxBranch> branches) {
+        List<MailboxBranch> stored = owner.toStoredBranches(branches);
+        return ofOther(others.apply(owner), it -> it.listing().list(stored).mailboxes())
+                .orElse(List.of());
     }
 
     /** Reads something of the accounts of others that were listed last. */
     private <T> List<T> ofOthers(Function<GrpcAccount, T> read) {
-        return listed.stream().flatMap(it -> ofOther(others.apply(it), read).stream()).toList();
+        return AtOnce.read(listed, it -> ofOther(others.apply(it), read))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /**

@@ -204,6 +204,9 @@ public final class FrontendLimits {
     /** Messages that MOVE adds to another account before it removes them. */
     public static final int MOVED_TO_ACCOUNT = 100;
 
+    /** Accounts of others that one command reads at the same time. */
+    public static final int ACCOUNTS_AT_ONCE = 16;
+
     /** Ranges of octets that one call reads. */
     public static final int READ_RANGES = 1_000;
 

@@ -5,6 +5,7 @@ import static io.culver.imap.protocol.Signature.Trait.REFRESHES;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.protocol.Code;
 import io.culver.imap.protocol.Command;
+import io.culver.imap.protocol.CommandFailedException;
 import io.culver.imap.protocol.Grammar;
 import io.culver.imap.protocol.NotificationPolicy;
 import io.culver.imap.protocol.Reply;
@@ -12,6 +13,7 @@ import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.Signature;
 import io.culver.imap.protocol.State;
 import io.culver.imap.store.Account;
+import io.culver.imap.store.AtOnce;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.AccountNews;
 import io.culver.model.ListedMailbox;
@@ -24,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** NOTIFY: selects the events that the server announces from now on. RFC 5465 §3.1 */
@@ -80,19 +83,23 @@ final class Notify implements Command.Authenticated<Notify.Request> {
         }
         List<OtherAccount> others = new ArrayList<>();
         RequestedEvents ofOthers = events.ofOthers(subscribedOfOthers(now));
-        for (Account account :
-                ofOthers.groups().isEmpty() ? List.<Account>of() : state.account().others()) {
-            Optional<AccountNews> shared = sharedBy(account).filter(it -> concern(ofOthers, it));
-            if (shared.isPresent() && others.size() == FrontendLimits.NOTIFY_ACCOUNTS) {
-                return Reply.no(Code.NOTIFICATIONOVERFLOW, "Too many accounts of others");
-            }
-            shared.ifPresent(it -> {
-                if (request.sendsStatus()) {
-                    sendAll(it, ofOthers, state, out);
-                }
-                others.add(new OtherAccount(account, ofOthers, it.upTo()));
-            });
-        }
+        List<Account> owners = ofOthers.groups().isEmpty() ? List.of() : state.account().others();
+        Consumer<Shared> watch =
+                it -> {
+                    if (others.size() == FrontendLimits.NOTIFY_ACCOUNTS) {
+                        throw new CommandFailedException(
+                                Reply.no(Code.NOTIFICATIONOVERFLOW, "Too many accounts of others")
+                                        .status());
+                    }
+                    if (request.sendsStatus()) {
+                        sendAll(it.news(), ofOthers, state, out);
+                    }
+                    others.add(new OtherAccount(it.account(), ofOthers, it.news().upTo()));
+                };
+        AtOnce.read(owners, Notify::sharedBy)
+                .flatMap(Optional::stream)
+                .filter(it -> concern(ofOthers, it.news()))
+                .forEach(watch);
         state.session()
                 .setNotifications(
                         new ActiveNotifications(
@@ -116,10 +123,12 @@ final class Notify implements Command.Authenticated<Notify.Request> {
                 .collect(Collectors.toSet());
     }
 
+    private record Shared(Account account, AccountNews news) {}
+
     /** Empty if nothing is shared any more. */
-    private static Optional<AccountNews> sharedBy(Account account) {
+    private static Optional<Shared> sharedBy(Account account) {
         try {
-            return Optional.of(account.news(ModSeq.ZERO, ModSeq.ZERO));
+            return Optional.of(new Shared(account, account.news(ModSeq.ZERO, ModSeq.ZERO)));
         } catch (MailException refusal) {
             if (refusal.error() == MailError.UNAVAILABLE) {
                 throw refusal;
