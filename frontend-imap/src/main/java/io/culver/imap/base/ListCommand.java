@@ -50,13 +50,12 @@ final class ListCommand implements Command.Authenticated<ListRequest> {
     private static Reply list(ListRequest request, State.LoggedIn state, Responder out) {
         var tree = MailboxTree.of(state, request.patterns(), request.selection().isRecursive());
         char separator = state.session().names().separator();
-        List<BiConsumer<ListedMailbox, Responder>> extensions =
-                request.extensionOptions().stream().map(option -> option.begin(state)).toList();
         ListRequest.Selection selection = request.selection();
         boolean isRecursive = selection.isRecursive() && selection.isSubscribed();
         Set<String> parents = isRecursive ? tree.ancestors(selection::isMetBy) : Set.of();
         Set<String> parentsOfUnlisted =
                 isRecursive ? tree.ancestors(it -> isUnlisted(it, request, separator)) : Set.of();
+        List<Node> shown = new ArrayList<>();
         for (Node mailbox : tree.nodes()) {
             String name = mailbox.name();
             if (request.matches(name, separator)
@@ -64,11 +63,19 @@ final class ListCommand implements Command.Authenticated<ListRequest> {
                             || parentsOfUnlisted.contains(name)
                             || (selection.includesMissingParents()
                                     && tree.isMissingParent(mailbox)))) {
-                List<String> attributes = attributes(mailbox, tree, request, state.session());
-                out.send(ListResponse.of("LIST", attributes, name, parents.contains(name)));
-                if (mailbox.exists()) {
-                    extensions.forEach(each -> each.accept(mailbox.listed().orElseThrow(), out));
-                }
+                shown.add(mailbox);
+            }
+        }
+        List<ListedMailbox> existing =
+                shown.stream().filter(Node::exists).map(it -> it.listed().orElseThrow()).toList();
+        List<BiConsumer<ListedMailbox, Responder>> extensions =
+                request.extensionOptions().stream().map(it -> it.begin(state, existing)).toList();
+        for (Node mailbox : shown) {
+            String name = mailbox.name();
+            List<String> attributes = attributes(mailbox, tree, request, state.session());
+            out.send(ListResponse.of("LIST", attributes, name, parents.contains(name)));
+            if (mailbox.exists()) {
+                extensions.forEach(each -> each.accept(mailbox.listed().orElseThrow(), out));
             }
         }
         return Reply.ok("LIST completed");

@@ -22,7 +22,10 @@ record StatusResponse(MailboxStatus status, MailboxName name, List<StatusItem> i
 
         /** Sends the status of one mailbox; throws NO_SUCH_MAILBOX if it does not exist. */
         void send(MailboxName name) {
-            MailboxStatus status = state.account().status(name);
+            send(name, state.account().status(name));
+        }
+
+        void send(MailboxName name, MailboxStatus status) {
             if (items.stream().anyMatch(StatusItem::showsModSeq)) {
                 state.session().enableModSeqs(out);
             }

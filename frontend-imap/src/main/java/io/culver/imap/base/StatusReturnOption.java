@@ -6,10 +6,12 @@ import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.State;
 import io.culver.imap.protocol.StatusItem;
 import io.culver.imap.wire.ArgumentReader;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
+import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxName;
+import io.culver.model.MailboxStatus;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** {@code return-option =/ status-option}: LIST returns the STATUS of each mailbox. RFC 5819 */
 record StatusReturnOption(Registry<StatusItem> items) implements ListReturnOption {
@@ -22,20 +24,18 @@ record StatusReturnOption(Registry<StatusItem> items) implements ListReturnOptio
     @Override
     public Wanted parse(ArgumentReader in) {
         List<StatusItem> requested = StatusCounter.read(items, in.space());
-        return state -> (mailbox, out) -> send(mailbox.name(), requested, state, out);
+        return (state, mailboxes) -> begin(requested, state, mailboxes);
     }
 
-    private static void send(
-            MailboxName mailbox, List<StatusItem> items, State.LoggedIn state, Responder out) {
-        try {
-            new StatusResponse.Sender(state, items, out).send(mailbox);
-        } catch (MailException refusal) {
-            boolean isLeftOut =
-                    refusal.error() == MailError.NO_SUCH_MAILBOX // deleted since it was listed
-                            || refusal.error() == MailError.PERMISSION_DENIED; // RFC 4314 §4
-            if (!isLeftOut) {
-                throw refusal;
+    private static BiConsumer<ListedMailbox, Responder> begin(
+            List<StatusItem> items, State.LoggedIn state, List<ListedMailbox> mailboxes) {
+        Map<MailboxName, MailboxStatus> statuses =
+                state.account().statuses(mailboxes.stream().map(ListedMailbox::name).toList());
+        return (mailbox, out) -> {
+            MailboxStatus status = statuses.get(mailbox.name());
+            if (status != null) {
+                new StatusResponse.Sender(state, items, out).send(mailbox.name(), status);
             }
-        }
+        };
     }
 }

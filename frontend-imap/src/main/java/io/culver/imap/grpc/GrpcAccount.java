@@ -49,7 +49,6 @@ import io.culver.proto.mailbox.v1.QuotaRequest;
 import io.culver.proto.mailbox.v1.RenameRequest;
 import io.culver.proto.mailbox.v1.SearchMailboxesRequest;
 import io.culver.proto.mailbox.v1.SinceResponse;
-import io.culver.proto.mailbox.v1.StatusRequest;
 import io.culver.proto.mailbox.v1.SubscribeRequest;
 import io.grpc.Channel;
 import java.util.ArrayList;
@@ -165,14 +164,12 @@ final class GrpcAccount implements Account {
 
     @Override
     public MailboxStatus status(MailboxName name) {
-        StatusRequest request =
-                StatusRequest.newBuilder()
-                        .setAccountId(account.id())
-                        .setName(view.toStored(name).value())
-                        .build();
-        return view.show(
-                MailboxCodec.decode(
-                        calls.read(() -> account.mailboxes().status(request)).getStatus()));
+        return new GrpcStatuses(account).of(name);
+    }
+
+    @Override
+    public Map<MailboxName, MailboxStatus> statuses(List<MailboxName> names) {
+        return new GrpcStatuses(account).of(names);
     }
 
     @Override

@@ -43,6 +43,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * A user's own account, together with the mailboxes that others share with them. Names decide which
@@ -238,6 +239,18 @@ final class JoinedAccount implements Account {
     }
 
     @Override
+    public Map<MailboxName, MailboxStatus> statuses(List<MailboxName> names) {
+        Map<Optional<AccountView>, List<MailboxName>> byOwner =
+                names.stream().collect(Collectors.groupingBy(this::listedOwnerOf));
+        Map<MailboxName, MailboxStatus> all = new HashMap<>();
+        AtOnce.read(
+                        byOwner.entrySet(),
+                        it -> it.getKey().map(others).orElse(own).statuses(it.getValue()))
+                .forEach(all::putAll);
+        return all;
+    }
+
+    @Override
     public List<SearchedMailbox> search(
             SequencedMap<MailboxId, MailboxName> mailboxes, SearchCriteria criteria) {
         Map<Optional<AccountView>, SequencedMap<MailboxId, MailboxName>> byOwner =
@@ -252,7 +265,9 @@ final class JoinedAccount implements Account {
     }
 
     private Optional<AccountView> listedOwnerOf(MailboxName name) {
-        return owners.stream().filter(it -> it.contains(name)).findFirst();
+        return MailboxNamespace.of(name) == MailboxNamespace.PERSONAL
+                ? Optional.empty()
+                : owners.stream().filter(it -> it.contains(name)).findFirst();
     }
 
     @Override

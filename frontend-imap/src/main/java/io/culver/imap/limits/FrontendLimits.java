@@ -207,6 +207,9 @@ public final class FrontendLimits {
     /** Accounts of others that one command reads at the same time. */
     public static final int ACCOUNTS_AT_ONCE = 16;
 
+    /** Mailboxes whose status one call returns. */
+    public static final int STATUSES = 500;
+
     /** Ranges of octets that one call reads. */
     public static final int READ_RANGES = 1_000;
 

@@ -2,6 +2,7 @@ package io.culver.imap.protocol;
 
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.ListedMailbox;
+import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
@@ -17,9 +18,11 @@ public interface ListReturnOption extends Named {
     @FunctionalInterface
     interface Wanted {
         /**
-         * Begins a LIST; the result is called for each listed mailbox that exists, after its LIST
-         * response.
+         * Begins a LIST; the result is called for each of the mailboxes, after its LIST response.
+         *
+         * @param mailboxes those that are listed and exist
          */
-        BiConsumer<ListedMailbox, Responder> begin(State.LoggedIn state);
+        BiConsumer<ListedMailbox, Responder> begin(
+                State.LoggedIn state, List<ListedMailbox> mailboxes);
     }
 }

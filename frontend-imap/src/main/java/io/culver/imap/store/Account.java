@@ -105,6 +105,12 @@ public interface Account {
     MailboxStatus status(MailboxName name);
 
     /**
+     * Returns the status of mailboxes that were just listed. Leaves out those that no longer exist,
+     * or that the user may not read. RFC 4314 §4
+     */
+    Map<MailboxName, MailboxStatus> statuses(List<MailboxName> names);
+
+    /**
      * Searches several mailboxes in one state of the account. Mailboxes that no longer exist are
      * skipped. Otherwise as {@link OpenMailbox#search}. Their names only tell their accounts.
      */

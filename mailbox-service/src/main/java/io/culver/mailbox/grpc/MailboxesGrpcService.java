@@ -68,6 +68,7 @@ import io.culver.proto.mailbox.v1.StatusRequest;
 import io.culver.proto.mailbox.v1.StatusResponse;
 import io.culver.proto.mailbox.v1.SubscribeRequest;
 import io.culver.proto.mailbox.v1.SubscribeResponse;
+import io.culver.proto.model.v1.ModelProto;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -134,11 +135,26 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> response) {
         AccountOwner owner = access.withoutCheck(request.getAccountId());
-        MailboxState mailbox =
-                access.permissions(request.getAccountId(), owner.current())
-                        .read(NameCodec.mailboxName(request.getName()));
-        var status = MailboxCodec.encode(mailbox.status(owner.recentFrom(mailbox.id())));
-        Unary.answer(response, StatusResponse.newBuilder().setStatus(status).build());
+        Permissions permissions = access.permissions(request.getAccountId(), owner.current());
+        var answer = StatusResponse.newBuilder();
+        if (request.getNamesCount() == 0) {
+            answer.setStatus(statusOf(request.getName(), permissions, owner));
+        }
+        for (String name : request.getNamesList()) {
+            StatusResponse.Found.Builder found = answer.addFoundBuilder();
+            try {
+                found.setStatus(statusOf(name, permissions, owner));
+            } catch (MailException refusal) {
+                refusal.rethrowUnless(MailError.NO_SUCH_MAILBOX, MailError.PERMISSION_DENIED);
+            }
+        }
+        Unary.answer(response, answer.build());
+    }
+
+    private static ModelProto.MailboxStatus statusOf(
+            String name, Permissions permissions, AccountOwner owner) {
+        MailboxState mailbox = permissions.read(NameCodec.mailboxName(name));
+        return MailboxCodec.encode(mailbox.status(owner.recentFrom(mailbox.id())));
     }
 
     @Override

@@ -13,7 +13,7 @@ final class MyRightsReturnOption implements ListReturnOption {
 
     @Override
     public Wanted parse(ArgumentReader in) {
-        return _ ->
+        return (_, _) ->
                 (mailbox, out) -> out.send(new MyRightsResponse(mailbox.name(), mailbox.rights()));
     }
 }

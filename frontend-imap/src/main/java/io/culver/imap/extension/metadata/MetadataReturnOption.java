@@ -22,7 +22,7 @@ final class MetadataReturnOption implements ListReturnOption {
     @Override
     public Wanted parse(ArgumentReader in) {
         MetadataEntries entries = MetadataEntries.read(in.space());
-        return state -> {
+        return (state, _) -> {
             Map<MailboxId, Map<AnnotationName, Octets>> all = state.account().metadataOfMailboxes();
             return (mailbox, out) ->
                     out.send(

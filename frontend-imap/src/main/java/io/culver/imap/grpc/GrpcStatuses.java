@@ -1,0 +1,66 @@
+package io.culver.imap.grpc;
+
+import io.culver.imap.limits.FrontendLimits;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MailboxName;
+import io.culver.model.MailboxStatus;
+import io.culver.proto.MailboxCodec;
+import io.culver.proto.mailbox.v1.StatusRequest;
+import io.culver.proto.mailbox.v1.StatusResponse;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Reads the status of an account's mailboxes. */
+record GrpcStatuses(AccountCalls account) {
+    MailboxStatus of(MailboxName name) {
+        return account.view().show(MailboxCodec.decode(call(request(name)).getStatus()));
+    }
+
+    /** Leaves out mailboxes that do not exist, or that the user may not read. */
+    Map<MailboxName, MailboxStatus> of(List<MailboxName> names) {
+        Map<MailboxName, MailboxStatus> all = new HashMap<>();
+        for (int first = 0; first < names.size(); first += FrontendLimits.STATUSES) {
+            int end = Math.min(names.size(), first + FrontendLimits.STATUSES);
+            addTo(all, names.subList(first, end));
+        }
+        return all;
+    }
+
+    private void addTo(Map<MailboxName, MailboxStatus> all, List<MailboxName> names) {
+        StatusRequest.Builder request = request(names.getFirst());
+        names.forEach(it -> request.addNames(account.view().toStored(it).value()));
+        List<StatusResponse.Found> found =
+                ifReadable(() -> call(request)).map(StatusResponse::getFoundList).orElse(List.of());
+        for (int i = 0; i < names.size(); i++) {
+            MailboxName name = names.get(i);
+            if (found.isEmpty()) { // a node before 0.7 knows only one name
+                ifReadable(() -> of(name)).ifPresent(it -> all.put(name, it));
+            } else if (found.get(i).hasStatus()) {
+                all.put(name, account.view().show(MailboxCodec.decode(found.get(i).getStatus())));
+            }
+        }
+    }
+
+    private static <T> Optional<T> ifReadable(Supplier<T> read) {
+        try {
+            return Optional.of(read.get());
+        } catch (MailException refusal) {
+            refusal.rethrowUnless(MailError.NO_SUCH_MAILBOX, MailError.PERMISSION_DENIED);
+            return Optional.empty();
+        }
+    }
+
+    private StatusRequest.Builder request(MailboxName name) {
+        return StatusRequest.newBuilder()
+                .setAccountId(account.id())
+                .setName(account.view().toStored(name).value());
+    }
+
+    private StatusResponse call(StatusRequest.Builder request) {
+        return account.calls().read(() -> account.mailboxes().status(request.build()));
+    }
+}
