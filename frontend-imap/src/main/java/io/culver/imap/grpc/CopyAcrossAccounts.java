@@ -177,16 +177,33 @@ final class CopyAcrossAccounts {
         }
         UidSet.Builder copied = UidSet.builder();
         try (AppendSession upload = target.get()) {
-            for (MessageRow row : rows) {
-                upload.begin(row.flags(), Optional.of(row.internalDate()), row.size());
-                var whole = new ContentRange(row.email(), new Span(0, row.size().octets()));
-                source.read(List.of(whole), (_, piece, _) -> upload.write(piece));
-                copied.add(row.uid());
-            }
+            upload(rows, upload);
+            rows.forEach(it -> copied.add(it.uid()));
             AppendResult appended = upload.commit();
             return new CopyResult(
                     source.seen(), appended.uidValidity(), copied.build(), appended.uids());
         }
+    }
+
+    /** Reads the messages in one call, and passes each piece on as it arrives. */
+    private void upload(List<MessageRow> rows, AppendSession upload) {
+        List<ContentRange> ranges =
+                rows.stream()
+                        .map(it -> new ContentRange(it.email(), new Span(0, it.size().octets())))
+                        .toList();
+        begin(rows.getFirst(), upload);
+        source.read(
+                ranges,
+                (index, piece, isLast) -> {
+                    upload.write(piece);
+                    if (isLast && index + 1 < rows.size()) {
+                        begin(rows.get(index + 1), upload);
+                    }
+                });
+    }
+
+    private static void begin(MessageRow row, AppendSession upload) {
+        upload.begin(row.flags(), Optional.of(row.internalDate()), row.size());
     }
 
     /** Fails with OUTCOME_UNKNOWN: after NO, the client would add the messages once more. */
