@@ -44,7 +44,7 @@ public final class MailboxLimits {
     public static final int ATTACHED_OCTETS = 64 * 1024;
 
     /** Total size of messages that are sent with their rows, before the caller requests them. */
-    public static final int CONTENTS_WITH_ROWS = 64 * 1024;
+    public static final int CONTENTS_WITH_ROWS = CHUNK_OCTETS;
 
     /** Contents of one Describe call. Front ends divide larger requests. */
     public static final int DESCRIBED_CONTENTS = 100_000;

@@ -19,6 +19,8 @@ import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.Signature;
 import io.culver.imap.protocol.State;
 import io.culver.imap.protocol.UnsolicitedFetch;
+import io.culver.imap.store.AfterStore;
+import io.culver.imap.store.OpenMailbox;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.Flag;
 import io.culver.model.FlagChange;
@@ -180,8 +182,12 @@ public final class Fetch implements Command.Selected<Fetch.Request>, Unsolicited
         responses.read(since.orElse(ModSeq.ZERO), uids, setsSeen ? rest : responses::write);
         UidSet unsent = rest.uids();
         if (!unsent.isEmpty()) {
-            responses.announceSeen(markSeen(selected, unsent));
-            selected.mailbox().rows(unsent, responses::write);
+            Optional<OpenMailbox.Stored> stored = markSeen(selected, unsent);
+            stored.ifPresent(it -> responses.announceSeen(it.result().changed()));
+            stored.flatMap(OpenMailbox.Stored::rows)
+                    .ifPresentOrElse(
+                            responses::write,
+                            () -> selected.mailbox().rows(unsent, responses::write));
         }
         responses
                 .failure()
@@ -215,32 +221,31 @@ public final class Fetch implements Command.Selected<Fetch.Request>, Unsolicited
     }
 
     /**
-     * Sets \Seen on all messages in one change, before their octets are sent, and returns those
-     * that were unseen. RFC 9051 §6.4.5
+     * Sets \Seen on all messages in one change, before their octets are sent. Their rows and the
+     * mailbox's changes come with the result, which saves two calls. RFC 9051 §6.4.5
      *
      * <p>A damaged account rejects changes, and so do all on a full disk, and mailboxes with too
      * many users who have seen other messages. The user may just have lost the right. The messages
      * are sent all the same, and stay unseen.
      */
-    private static UidSet markSeen(State.Selected selected, UidSet uids) {
+    private static Optional<OpenMailbox.Stored> markSeen(State.Selected selected, UidSet uids) {
         var change = new FlagChange.Add(Flags.of(Flag.SEEN));
-        StoreResult stored;
+        var next = new AfterStore(AfterStore.Rows.ALL, selected.announcesAfter(), false);
+        OpenMailbox.Stored stored;
         try {
-            stored = selected.mailbox().store(uids, change, Optional.empty());
+            stored = selected.mailbox().store(uids, change, Optional.empty(), next);
         } catch (MailException refusal) {
             refusal.rethrowUnless(
                     MailError.CORRUPTION,
                     MailError.LIMIT,
                     MailError.PERMISSION_DENIED,
                     MailError.UNAVAILABLE);
-            return UidSet.EMPTY;
+            return Optional.empty();
         }
-        if (!stored.changed().isEmpty()) {
-            selected.view()
-                    .sync()
-                    .sentFlags(
-                            stored.changed(), stored.modSeq()); // the responses contain the flags
+        StoreResult result = stored.result();
+        if (!result.changed().isEmpty()) { // the responses contain the flags
+            selected.view().sync().sentFlags(result.changed(), result.modSeq());
         }
-        return stored.changed();
+        return Optional.of(stored);
     }
 }

@@ -49,7 +49,7 @@ class FetchCallsTest {
     @Test
     void readsOnlyLargeMessages() {
         client.append("INBOX", message("small", 1)).orThrow();
-        client.append("INBOX", message("large", 100_000)).orThrow();
+        client.append("INBOX", message("large", 200_000)).orThrow();
         client.command("SELECT INBOX").orThrow();
         client.command("FETCH 1 (BODY.PEEK[] BODY.PEEK[TEXT])").orThrow();
         client.command("FETCH 1 BODY[]").orThrow();
