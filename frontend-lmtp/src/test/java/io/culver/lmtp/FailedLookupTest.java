@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.lmtp.filter.RedirectSender;
 import io.culver.lmtp.filter.SieveFilter;
+import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.relay.Outbox;
 import io.culver.lmtp.session.ClientConnection;
 import io.culver.lmtp.session.Deliveries;
@@ -25,6 +26,7 @@ import io.culver.model.SpecialUse;
 import io.culver.model.Undelivered;
 import io.culver.model.sieve.FilterOffer;
 import io.culver.proto.dialogue.DialogueRules;
+import io.culver.testkit.Eventually;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
@@ -37,13 +39,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Names are at the node of their first letter, and the node "b" has no store. */
 class FailedLookupTest {
-    private final List<String> lookedUp = new ArrayList<>();
+    private final List<String> lookedUp = new CopyOnWriteArrayList<>();
+    private final CountDownLatch together = new CountDownLatch(LmtpLimits.LOOKUPS);
     private final ByteArrayOutputStream replies = new ByteArrayOutputStream();
 
     @TempDir private Path folder;
@@ -60,7 +67,13 @@ class FailedLookupTest {
             if (nodeOf(address).equals("b")) {
                 throw Neighbour.STORE.failure();
             }
-            return Optional.of(new Recipient(new AccountId(UUID.randomUUID()), ""));
+            if (address.value().startsWith("at-once")) {
+                together.countDown();
+                Eventually.eventually(() -> together.getCount() == 0);
+            }
+            return address.value().contains("unknown")
+                    ? Optional.empty()
+                    : Optional.of(new Recipient(new AccountId(UUID.randomUUID()), ""));
         }
 
         @Override
@@ -150,11 +163,32 @@ class FailedLookupTest {
 
     @Test
     void onlyTheLaterRecipientsOfTheSameNodeAreDeferred() {
+        assertEquals(List.of("451", "250", "451"), repliesTo(List.of("bob", "ada", "bea")));
+        assertEquals(List.of("ada@x.org", "bob@x.org"), lookedUp.stream().sorted().toList());
+    }
+
+    @Test
+    void recipientsThatArriveTogetherAreLookedUpTogether() {
+        List<String> names = new ArrayList<>(List.of("ada", "at-once-unknown"));
+        IntStream.range(1, LmtpLimits.LOOKUPS).forEach(it -> names.add("at-once-" + it));
+        names.addAll(List.of("ann", "a-unknown", "bob", "ann"));
+
+        List<String> expected =
+                names.stream()
+                        .map(it ->
+                                it.contains("unknown") ? "550" : it.equals("bob") ? "451" : "250")
+                        .toList();
+        assertEquals(expected, repliesTo(names));
+    }
+
+    private List<String> repliesTo(List<String> names) {
         var store = new TwoNodes();
         var meters = new SimpleMeterRegistry();
         Clock clock = Clock.systemUTC();
         String commands =
-                "LHLO x\r\nMAIL FROM:<>\r\nRCPT TO:<bob@x.org>\r\nRCPT TO:<ada@x.org>\r\nRCPT TO:<bea@x.org>\r\nQUIT\r\n";
+                names.stream()
+                        .map(it -> "RCPT TO:<" + it + "@x.org>\r\n")
+                        .collect(Collectors.joining("", "LHLO x\r\nMAIL FROM:<>\r\n", "QUIT\r\n"));
         try (var outbox = new Outbox(new KeptMail(), meters);
                 var deliveries =
                         new Deliveries(
@@ -186,8 +220,6 @@ class FailedLookupTest {
                         .lines()
                         .map(it -> it.substring(0, 3))
                         .toList();
-        assertEquals(
-                List.of("451", "250", "451", "221"), codes.subList(codes.size() - 4, codes.size()));
-        assertEquals(List.of("bob@x.org", "ada@x.org"), lookedUp);
+        return codes.subList(codes.size() - names.size() - 1, codes.size() - 1);
     }
 }

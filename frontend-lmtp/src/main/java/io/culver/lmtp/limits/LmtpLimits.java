@@ -28,6 +28,9 @@ public final class LmtpLimits {
      */
     public static final int RECIPIENTS = 1000;
 
+    /** Recipients that one session looks up at the same time. */
+    public static final int LOOKUPS = 8;
+
     /**
      * Unknown commands after which a client is disconnected, as it probably speaks another
      * protocol.

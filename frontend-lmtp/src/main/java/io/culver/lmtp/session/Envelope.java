@@ -3,10 +3,8 @@ package io.culver.lmtp.session;
 import io.culver.lmtp.protocol.MailAddress;
 import io.culver.lmtp.store.Recipient;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 
 /** The sender and the accepted recipients of a message. */
 final class Envelope {
@@ -23,16 +21,14 @@ final class Envelope {
     private final boolean isUtf8;
     private final List<Accepted> recipients = new ArrayList<>();
 
-    /**
-     * The nodes at which a look-up has failed. Later recipients of these are refused without one.
-     */
-    private final Set<String> failedNodes = new HashSet<>();
+    private final RecipientLookups lookups;
 
     /**
      * @param isBinary whether the message is binary, so that only BDAT can send it
      * @param isUtf8 whether the client has declared SMTPUTF8
      */
-    Envelope(MailAddress sender, boolean isBinary, boolean isUtf8) {
+    Envelope(MailAddress sender, boolean isBinary, boolean isUtf8, RecipientLookups lookups) {
+        this.lookups = lookups;
         this.sender = sender;
         this.isBinary = isBinary;
         this.isUtf8 = isUtf8;
@@ -54,11 +50,7 @@ final class Envelope {
         return recipients;
     }
 
-    boolean hasFailedAt(String node) {
-        return failedNodes.contains(node);
-    }
-
-    void failedAt(String node) {
-        failedNodes.add(node);
+    RecipientLookups lookups() {
+        return lookups;
     }
 }

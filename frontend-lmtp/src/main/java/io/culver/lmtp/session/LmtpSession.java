@@ -11,15 +11,11 @@ import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.store.Arrival;
 import io.culver.lmtp.store.EditedContent;
 import io.culver.lmtp.store.Recipient;
-import io.culver.model.LoginName;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.proto.log.LogFacts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Function;
@@ -244,7 +240,12 @@ public final class LmtpSession {
             throw new RefusedException(
                     552, "5.3.4", "The message is larger than " + context.maxMessage().octets());
         }
-        envelope = new Envelope(mail.sender(), mail.isBinary(), mail.isUtf8());
+        envelope =
+                new Envelope(
+                        mail.sender(),
+                        mail.isBinary(),
+                        mail.isUtf8(),
+                        new RecipientLookups(context.store()));
         transactions++;
         new LogFacts(Map.of(LogFacts.SESSION, name, LogFacts.OPERATION, transaction())).apply();
         reply(Reply.ok("2.1.0", "OK"));
@@ -274,41 +275,12 @@ public final class LmtpSession {
         String unknown =
                 "No such user" + (current.isUtf8() || address.isAscii() ? ": " + address : "");
         Recipient recipient =
-                find(current, address)
+                current.lookups()
+                        .find(address, () -> input.arrivedLines(LmtpLimits.LOOKUPS - 1))
                         .orElseThrow(() -> new RefusedException(550, "5.1.1", unknown));
         current.recipients().add(new Envelope.Accepted(address, recipient));
         updateDialogue();
         reply(Reply.ok("2.1.5", "OK"));
-    }
-
-    private Optional<Recipient> find(Envelope current, MailAddress address) {
-        // A detail that no name can have, such as one with a space, leads to INBOX.
-        Optional<LoginName> name =
-                loginName(address.name()).or(() -> loginName(address.nameWithoutDetail()));
-        if (name.isEmpty()) {
-            return Optional.empty();
-        }
-        String node = context.store().nodeOf(name.get());
-        if (!current.hasFailedAt(node)) {
-            try {
-                return context.store().find(name.get());
-            } catch (MailException e) {
-                if (e.error() == MailError.LIMIT) { // a directory of users is away, not the store
-                    throw new RefusedException(451, "4.4.3", String.valueOf(e.getMessage()));
-                }
-                current.failedAt(node);
-                throw new RefusedException(Reply.unavailable(e));
-            }
-        }
-        throw new RefusedException(Reply.UNAVAILABLE);
-    }
-
-    private static Optional<LoginName> loginName(String text) {
-        try {
-            return Optional.of(new LoginName(text));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty(); // no account can have such a name
-        }
     }
 
     private void readData() {

@@ -9,7 +9,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** Reads what the client sends: command lines, and messages by DATA or BDAT. */
 final class SessionInput {
@@ -56,6 +58,22 @@ final class SessionInput {
         }
         String text = text(line.toByteArray());
         return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
+    }
+
+    /** The next whole lines that have arrived, which stay unread. Does not wait. */
+    List<String> arrivedLines(int most) {
+        List<String> lines = new ArrayList<>();
+        int start = next;
+        for (int i = next;
+                i < octets.length && lines.size() < most && i - start <= LmtpLimits.LINE;
+                i++) {
+            if (octets[i] == '\n') {
+                int end = i > start && octets[i - 1] == '\r' ? i - 1 : i;
+                lines.add(text(Arrays.copyOfRange(octets, start, end)));
+                start = i + 1;
+            }
+        }
+        return lines;
     }
 
     private static String text(byte[] line) {
