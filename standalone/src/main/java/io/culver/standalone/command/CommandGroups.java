@@ -25,7 +25,9 @@ public final class CommandGroups implements IHelpSectionRenderer {
                     Group.of("Find mail, and get it back", "timeline message hold"),
                     Group.of("Move mail in and out", "import export"),
                     Group.of("Filter and answer arriving mail", "filter sieve absence"),
-                    Group.of("Control access", "session limit second-factor administrator support"),
+                    Group.of(
+                            "Control access",
+                            "session limit second-factor administrator support encryption"),
                     Group.of("Survive the loss of a disk or site", "backup restore recover site"),
                     Group.of(
                             "Operate a server or cluster",
