@@ -20,7 +20,7 @@ public final class CoreSections {
             new Section(
                     "store",
                     "a fact",
-                    "whether it is a copy, and sweeps; its last backup and restore; fingerprints of its keys and master keys; which indexes are complete",
+                    "whether it is a copy, and sweeps; its last backup and restore; fingerprints of keys; which indexes are complete",
                     Bound.readByName("9"),
                     Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 

@@ -73,7 +73,7 @@ class ConfigFileTest {
               accounts: {default-domain: example.org, password-length: 12, hashing-cores: 3, remember-passwords: 2h}
               login: {mechanisms: PLAIN, acting-separator: "*", client-authority: a, certificate-attribute: CN}
               limits: {trusted-networks: "", connections-per-minute: 11, connections-before-login: 12, connections-per-user: 13, connections-per-user-and-address: 14, commands-per-second: 15, command-burst: 16, searches-per-user: 17, login-delay: 21s, login-delay-max: 22s, guesses-per-user: 23, guesses-per-address: 24, message-mebibytes: 18, messages-per-command: 19, messages-per-save: 20}
-              mailbox: {address: a, port: 3, target: "t:3", join-time: 7s, handover-time: 8s, successor-time: 9s, retention: 12s, index-purge: 2s, attachment-keyword: true, swept-accounts-per-second: 4, scanned-messages: 5, account-heap-percent: 6, credential-keys: f, country-database: g}
+              mailbox: {address: a, port: 3, target: "t:3", join-time: 7s, handover-time: 8s, successor-time: 9s, retention: 12s, index-purge: 2s, attachment-keyword: true, swept-accounts-per-second: 4, scanned-messages: 5, account-heap-percent: 6, credential-keys: f, country-database: g, master-keys: m, encrypt-new-store: true}
               spam: {rspamd: r, password: p, password-file: f, command: c, timeout: 9s}
               expiry: {trash: 30d, junk: 14d}
               quota: {storage: 10G, messages: 5000, mailboxes: 100}
@@ -114,7 +114,7 @@ class ConfigFileTest {
                 audit: 6s
                 round: 7s
               embedded: {cache-mebibytes: 6, upgrade-format: true, scrub-interval: 3d}
-              cassandra: {contact-points: "h:7", datacenter: d, keyspace: s, replication-factor: 3, username: u, password-file: p, authority: a, check-hosts: false, certificate: c, key: k, allow-periodic-sync: true, allow-several-datacenters: true, join-small-messages: true, await-restore: true}
+              cassandra: {contact-points: "h:7", datacenter: d, keyspace: s, replication-factor: 3, username: u, password-file: p, authority: a, check-hosts: false, certificate: c, key: k, allow-periodic-sync: true, allow-several-datacenters: true, join-small-messages: true, await-restore: true, encryption-delay: 4s}
               management: {enabled: true, address: m, port: 8, expected-processes: e}
               tracing: {endpoint: "http://c:4317", ratio: 0.5}
             """;
@@ -356,6 +356,7 @@ class ConfigFileTest {
                     new MailboxSettings(
                             "a", 3, "t:3", seconds(12), seconds(2), 4, 5, 6, "f", "g", true),
                     settings.mailbox());
+            assertEquals(new EncryptionSettings("m", true, seconds(4)), settings.encryption());
             assertEquals(
                     new HandoverSettings(seconds(7), seconds(8), seconds(9)), settings.handover());
             assertEquals(new QuotaSettings("10G", "5000", "100"), settings.quota());
