@@ -1,5 +1,6 @@
 package io.culver.mime;
 
+import io.culver.model.MessageMeta;
 import io.culver.model.share.Effort;
 import java.io.IOException;
 import java.io.Reader;
@@ -68,10 +69,30 @@ public final class HtmlText {
 
     /** Extracts the text up to the limit, followed by that of {@link HtmlAttributes}. */
     public static String of(Reader html, TextUse use) throws IOException {
-        var document = new HtmlText(html, use, false, BLOCK);
-        document.readText();
-        document.attributes.appendTo(document.text);
-        return document.text.toString();
+        return new HtmlText(html, use, false, BLOCK).whole();
+    }
+
+    /**
+     * The {@link PreviewLine#ownWords} of a document. Reads no further than the lines that fill the
+     * preview, as most of a newsletter is markup.
+     */
+    static String ownWords(Reader html) throws IOException {
+        var document = new HtmlText(html, TextUse.PREVIEW, false, BLOCK);
+        int wanted = 2 * MessageMeta.MAX_PREVIEW;
+        while (wanted < PREVIEW_MAX && document.readText(wanted)) {
+            Optional<String> full = PreviewLine.ofBeginning(document.text.toString());
+            if (full.isPresent()) {
+                return full.get();
+            }
+            wanted *= 2;
+        }
+        return PreviewLine.ownWords(document.whole());
+    }
+
+    private String whole() throws IOException {
+        readText();
+        attributes.appendTo(text);
+        return text.toString();
     }
 
     /** Resolves the character references of a text without tags. */
@@ -87,11 +108,15 @@ public final class HtmlText {
     }
 
     private void readText() throws IOException {
-        int most = use == TextUse.PREVIEW ? PREVIEW_MAX : MimeLimits.HTML_TEXT_MAX;
-        while (text.length() < most) {
+        var _ = readText(use == TextUse.PREVIEW ? PREVIEW_MAX : MimeLimits.HTML_TEXT_MAX);
+    }
+
+    /** False if the document ends before the text has this length. */
+    private boolean readText(int length) throws IOException {
+        while (text.length() < length) {
             int c = next();
             if (c == END) {
-                break;
+                return false;
             } else if (c == '<' && !isAttribute) {
                 markup();
             } else if (c == '&') {
@@ -100,6 +125,7 @@ public final class HtmlText {
                 append(c);
             }
         }
+        return true;
     }
 
     private void markup() throws IOException {

@@ -4,6 +4,7 @@ import io.culver.model.MessageMeta;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -43,6 +44,16 @@ final class PreviewLine {
             }
         }
         return asWritten(words + withoutNoise(last));
+    }
+
+    /** The {@link #ownWords} of every text that begins so, unless they depend on what follows. */
+    static Optional<String> ofBeginning(String text) throws IOException {
+        String wholeLines = text.substring(0, text.lastIndexOf('\n') + 1).stripTrailing();
+        if (wholeLines.endsWith(":")) {
+            return Optional.empty(); // it may introduce a quotation
+        }
+        return Optional.of(ownWords(wholeLines))
+                .filter(it -> it.codePointCount(0, it.length()) == MessageMeta.MAX_PREVIEW);
     }
 
     private static String withoutNoise(String line) throws IOException {

@@ -137,7 +137,10 @@ final class PreviewText {
         }
         octets.truncate(Math.clamp(length - skipped, 0, octets.length()));
         try {
-            String words = PreviewLine.ownWords(text(current, TextUse.PREVIEW));
+            String words =
+                    current.is("text", "html")
+                            ? HtmlText.ownWords(html(current))
+                            : PreviewLine.ownWords(text(current, TextUse.PREVIEW));
             if (!words.isEmpty()) {
                 ownWords.put(source, words);
             } else if (asWritten.isEmpty()) {
