@@ -3,6 +3,7 @@ package io.culver.imap.host;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.ExpungeRequest;
 import io.culver.proto.mailbox.v1.LogInRequest;
+import io.culver.proto.mailbox.v1.StatusRequest;
 import io.culver.proto.mailbox.v1.StoreRequest;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -58,6 +59,7 @@ public final class ReceivedCalls implements ServerInterceptor {
             case ExpungeRequest it -> it.toBuilder().clearCatchUp().build();
             case AppendRequest it when it.hasStart() ->
                     it.toBuilder().setStart(it.getStart().toBuilder().clearCatchUp()).build();
+            case StatusRequest it -> it.toBuilder().clearNames().build();
             case LogInRequest it -> it.toBuilder().clearNameForm().build();
             default -> request;
         };

@@ -1,0 +1,136 @@
+package io.culver.imap.grpc;
+
+import static io.culver.testkit.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.culver.imap.host.CulverHost;
+import io.culver.imap.host.ReceivedCalls;
+import io.culver.imap.limits.FrontendLimits;
+import io.culver.imap.store.AtOnce;
+import io.culver.testkit.imap.ImapClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No command makes a call for each of its folders or messages: each would cost a round trip. */
+@Tag("slow")
+class CallsForItemsTest {
+    private static final CulverHost HOST = new CulverHost(Optional.empty());
+    private static final ReceivedCalls CALLS = HOST.node().calls();
+    private static final String MAIL = " {14+}\r\nSubject: a\r\n\r\n";
+    private static final String LIST_STATUS = "LIST \"\" * RETURN (STATUS (MESSAGES UNSEEN))";
+
+    private final List<ImapClient> clients = new ArrayList<>();
+    private String team = "";
+
+    @AfterEach
+    void disconnect() {
+        CALLS.actAsEarlierVersion(false);
+        clients.forEach(ImapClient::close);
+    }
+
+    @AfterAll
+    static void stop() {
+        HOST.close();
+    }
+
+    private ImapClient newUser() {
+        HOST.newAccount();
+        ImapClient client = HOST.connect();
+        clients.add(client);
+        client.read();
+        HOST.login(client);
+        return client;
+    }
+
+    /** A user with so many folders and messages. A colleague shares Team, and only shows Board. */
+    private ImapClient userWith(int items) {
+        ImapClient colleague = newUser();
+        String owner = HOST.login();
+        ImapClient user = newUser();
+        colleague.command("CREATE Board").orThrow();
+        colleague.command("SETACL Board " + HOST.login() + " l").orThrow();
+        colleague.command("CREATE Team").orThrow();
+        colleague.command("SETACL Team " + HOST.login() + " lrswite").orThrow();
+        IntStream.range(0, items).forEach(it -> user.command("CREATE F" + it).orThrow());
+        user.command("APPEND INBOX" + MAIL.repeat(items)).orThrow();
+        team = "\"Other Users/" + owner + "/Team\"";
+        user.command("STATUS " + team + " (MESSAGES)").orThrow();
+        user.command("SELECT INBOX").orThrow();
+        return user;
+    }
+
+    private List<String> calls(ImapClient user, String command) {
+        return CALLS.during(() -> user.command(command.replace("TEAM", team)).orThrow()).stream()
+                .sorted()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                LIST_STATUS,
+                "LIST \"\" * RETURN (MYRIGHTS METADATA (/private/comment))",
+                "NOTIFY SET STATUS (personal (MessageNew MessageExpunge))",
+                "ESEARCH IN (personal) UNSEEN",
+                "FETCH 1:* (FLAGS ENVELOPE BODYSTRUCTURE)",
+                "FETCH 1:* BODY[]",
+                "STORE 1:* +FLAGS (\\Flagged)",
+                "SORT (SUBJECT) UTF-8 ALL",
+                "MOVE 1:* F0",
+                "COPY 1:* TEAM",
+                "MOVE 1:* TEAM"
+            })
+    void aHundredItemsTakeTheCallsOfOne(String command) {
+        assertEquals(calls(userWith(1), command), calls(userWith(100), command));
+    }
+
+    @Test
+    void anUnseenMessageOpensInTwoCalls() {
+        ImapClient user = userWith(1);
+        String mail = "Subject: a\r\n\r\n" + "a line\r\n".repeat(12_000);
+        user.command("APPEND INBOX {" + mail.length() + "+}\r\n" + mail).orThrow();
+        assertEquals(List.of("Fetch", "Store"), calls(user, "UID FETCH 2 BODY[]"));
+    }
+
+    @Test
+    void anEarlierNodeGivesTheSameStatuses() {
+        int folders = FrontendLimits.STATUSES + 1;
+        ImapClient user = userWith(1);
+        IntStream.range(1, folders).forEach(it -> user.command("CREATE F" + it).orThrow());
+        List<String> lines = listed(user);
+        // With INBOX and Team, but not Board.
+        assertEquals(folders + 2, lines.stream().filter(it -> it.startsWith("* STATUS")).count());
+
+        CALLS.actAsEarlierVersion(true);
+        assertEquals(lines, listed(user));
+    }
+
+    private static List<String> listed(ImapClient user) {
+        return user.command(LIST_STATUS).orThrow().untagged().stream()
+                .map(it -> it.text())
+                .toList();
+    }
+
+    @Test
+    void accountsAreReadAtTheSameTime() {
+        List<Integer> accounts =
+                IntStream.range(0, 3 * FrontendLimits.ACCOUNTS_AT_ONCE).boxed().toList();
+        var begun = new CountDownLatch(FrontendLimits.ACCOUNTS_AT_ONCE);
+        assertEquals(accounts, AtOnce.read(accounts, it -> afterAll(begun, it)).toList());
+    }
+
+    private static int afterAll(CountDownLatch begun, int account) {
+        begun.countDown();
+        eventually(() -> begun.getCount() == 0);
+        return account;
+    }
+}
