@@ -90,7 +90,7 @@ class DamagedStoreTest {
         append("damaged").orThrow();
         client.command("COPY 1:99 INBOX").orThrow();
         host.node().damaged().damageMessage(0);
-        append("x".repeat(40_000)).orThrow(); // so that they do not come with their rows
+        append("x".repeat(100_000)).orThrow(); // so that they do not come with their rows
 
         Response all = client.command("FETCH 1:* (BODY.PEEK[])");
 
