@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.accounts.store.Registry;
 import io.culver.node.admin.keys.KeyRecord;
 import io.culver.storage.codec.SealingKey;
+import io.culver.testkit.Eventually;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -120,9 +121,7 @@ class WrongKeysTest {
             Registry registry = site.registry();
             registry.delete(registry.find(KeyRecord.SECTION, KeyRecord.NAME).orElseThrow());
             site.restart(with(setting, WRONG));
-            while (site.run("cluster check").exit() == 0) {
-                Thread.yield();
-            }
+            Eventually.eventually(() -> site.run("cluster check").exit() != 0);
             assertLacks(site, setting, "unknown");
             site.must("cluster forget-key unknown");
             site.must("cluster check");

@@ -14,19 +14,26 @@ import java.util.UUID;
  * @param address within the kind
  */
 public record Place(Kind kind, AccountId owner, Octets address) {
-    /** The order is a stored format. */
+    /** What the value is. */
     public enum Kind {
-        ENTRY,
-        OUTLINE,
-        OBJECT,
-        META,
-        SLIM_META,
-        OVERVIEW,
-        SORT_KEYS,
-        CHUNK,
-        PARCEL_ROW,
-        MANIFEST,
-        REGISTRY_ROW
+        ENTRY(0),
+        OUTLINE(1),
+        OBJECT(2),
+        META(3),
+        SLIM_META(4),
+        OVERVIEW(5),
+        SORT_KEYS(6),
+        CHUNK(7),
+        PARCEL_ROW(8),
+        MANIFEST(9),
+        REGISTRY_ROW(10);
+
+        /** A stored format. */
+        private final byte number;
+
+        Kind(int number) {
+            this.number = (byte) number;
+        }
     }
 
     /** Of a meta in one of its forms, or of sort keys. */
@@ -66,7 +73,7 @@ public record Place(Kind kind, AccountId owner, Octets address) {
     byte[] authenticated(byte format) {
         return ByteBuffer.allocate(2 + 2 * Long.BYTES + address.size())
                 .put(format)
-                .put((byte) kind.ordinal())
+                .put(kind.number)
                 .putLong(owner.value().getMostSignificantBits())
                 .putLong(owner.value().getLeastSignificantBits())
                 .put(address.shared())

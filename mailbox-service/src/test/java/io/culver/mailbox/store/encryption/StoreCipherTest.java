@@ -36,7 +36,7 @@ class StoreCipherTest {
     private static final AccountId BOB = new AccountId(new UUID(2, 2));
     private static final BlobId BLOB = new BlobId(new UUID(3, 3));
     private static final Place PLACE = Place.ofChunk(ADA, BLOB, 0);
-    private static final byte[] TEXT = ("\0Subject: plum\r\n".repeat(20)).getBytes(US_ASCII);
+    private static final byte[] TEXT = "\0Subject: plum\r\n".repeat(20).getBytes(US_ASCII);
 
     private final ManualClock clock = new ManualClock();
     private final List<String> file = new ArrayList<>(List.of(EncryptedStores.key(1)));
