@@ -37,7 +37,8 @@ class ScansTest {
 
     /** They list accounts, or work on all of them. */
     private static final Pattern OF_ALL =
-            Pattern.compile("domain recount|objects (move|return)|site (demote|rescue|restore)");
+            Pattern.compile(
+                    "domain recount|encryption enable|objects (move|return)|site (demote|rescue|restore)");
 
     @TempDir Path folder;
 

@@ -49,12 +49,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 abstract class WholeAccountContract {
     /**
-     * These need version 0.4, a restore, a legal hold, a standby, another server or a large loss.
-     * {@code DeclaredRowsTest} erases them.
+     * These need version 0.4, encryption, a restore, a legal hold, a standby, another server or a
+     * large loss. {@code DeclaredRowsTest} erases them.
      */
     private static final Set<String> UNUSED =
             Set.of(
                     "access-XYZ",
+                    "data-key-XYZ", // EncryptionContract erases it
                     "moved-XYZ",
                     "intents/SLICE", // only while an operation runs
                     "arriving-XYZ",
