@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,12 @@ class CallsForItemsTest {
 
     private final List<ImapClient> clients = new ArrayList<>();
     private String team = "";
+
+    /** Its indexing would add calls. */
+    @BeforeAll
+    static void stopSearch() {
+        HOST.stopSearch();
+    }
 
     @AfterEach
     void disconnect() {
