@@ -1,7 +1,7 @@
 package io.culver.standalone.server;
 
-import io.culver.mailbox.store.encryption.KeyCodec;
 import io.culver.mailbox.store.encryption.KeyRows;
+import io.culver.mailbox.store.encryption.codec.KeyCodec;
 import io.culver.node.admin.encryption.EncryptionStart;
 import io.culver.node.admin.keys.KeyFile;
 import io.culver.node.admin.keys.KeyRecord;

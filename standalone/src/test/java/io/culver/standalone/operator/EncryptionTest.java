@@ -4,7 +4,7 @@ import static io.culver.standalone.operator.MasterKeyFile.fingerprint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.culver.mailbox.store.encryption.KeyCodec;
+import io.culver.mailbox.store.encryption.codec.KeyCodec;
 import io.culver.model.AccountId;
 import java.io.IOException;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.DataKey;
 import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.KeyChain;
+import io.culver.mailbox.store.encryption.codec.KeyCodec;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;

@@ -1,4 +1,4 @@
-package io.culver.mailbox.store.encryption;
+package io.culver.mailbox.store.encryption.codec;
 
 import io.culver.mailbox.store.DataKey;
 import io.culver.mailbox.store.KeyChain;
