@@ -80,9 +80,17 @@ public final class EncryptionStart {
     public static void requireAll(List<String> needed, List<String> present, String subject) {
         List<String> missing = needed.stream().filter(it -> !present.contains(it)).toList();
         if (!missing.isEmpty()) {
+            String advice =
+                    present.isEmpty()
+                            ? "set that to a file with your safe copy"
+                            : "add it to that file from your safe copy";
             throw new UnusableStoreException(
-                    "%s is encrypted with master key %s, which %s lacks: add it to that file from your safe copy; the mail is untouched"
-                            .formatted(subject, String.join(" and ", missing), MasterKeys.SETTING));
+                    "%s is encrypted with master key %s, which %s lacks: %s; the mail is untouched"
+                            .formatted(
+                                    subject,
+                                    String.join(" and ", missing),
+                                    MasterKeys.SETTING,
+                                    advice));
         }
     }
 }
