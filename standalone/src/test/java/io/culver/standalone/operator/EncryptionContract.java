@@ -186,6 +186,9 @@ abstract class EncryptionContract {
             assertRefuses(site, "encryption rotate --safe-copy=" + foreign, "the safe copy lacks");
             site.must(masters.rotate());
             assertRefuses(site, "encryption retire " + fingerprint(1), "no backup has begun");
+            masters.set(
+                    List.of(2)); // as after a restore of the backup that precedes the retirement
+            site.must("encryption status");
             masters.set(List.of(1, 2));
             assertRefuses(site, masters.rotate(), "which was active before");
 

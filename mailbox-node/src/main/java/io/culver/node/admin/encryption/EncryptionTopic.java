@@ -180,7 +180,7 @@ public final class EncryptionTopic implements Topic {
 
     private List<String> keysInUse() {
         try {
-            return rows.chain().map(KeyChain::keys).orElse(List.of());
+            return rows.chain().map(KeyChain::needed).orElse(List.of());
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.CORRUPTION);
             return List.of("unknown");
