@@ -178,6 +178,7 @@ abstract class EncryptionContract {
                     "the safe copy lacks master key " + fingerprint(1));
             assertRefuses(site, masters.rotate(), "the store is not encrypted");
             site.must(masters.enable());
+            assertSays("that key was active already", site.must(masters.rotate()));
             assertRefuses(site, "encryption retire " + fingerprint(1), "is the active one");
             assertRefuses(
                     site, "encryption retire " + fingerprint(9), "the store has no master key");

@@ -47,6 +47,7 @@ public record RotateKeys(
     /**
      * The progress, or the result.
      *
+     * @param wasActive whether an earlier rotation to this key had ended
      * @param rotated the data keys that the active master key opens
      * @param skipped those of erased accounts
      * @param failed those that no configured master key opens
@@ -55,6 +56,7 @@ public record RotateKeys(
     public record Rotated(
             boolean isDone,
             String key,
+            boolean wasActive,
             long rotated,
             long skipped,
             long failed,
@@ -63,6 +65,7 @@ public record RotateKeys(
             return new Rotated(
                     false,
                     key,
+                    wasActive,
                     rotated + count(batch, Kind.ROTATED),
                     skipped + count(batch, Kind.SKIPPED),
                     failed + count(batch, Kind.FAILED),
@@ -124,7 +127,8 @@ public record RotateKeys(
         EncryptionTopic topic = EncryptionTopic.ofOperator(on);
         String key = checkedKey(topic);
         KeyChain chain = topic.rows().changeChain(it -> next(it, key));
-        var sums = new AtomicReference<>(new Rotated(false, key, 0, 0, 0, List.of()));
+        boolean wasActive = chain.rotated().isPresent();
+        var sums = new AtomicReference<>(new Rotated(false, key, wasActive, 0, 0, 0, List.of()));
         topic.walks()
                 .keys(
                         (account, _) -> tryRotating(topic, account, chain),
@@ -137,7 +141,7 @@ public record RotateKeys(
                                     ? it.rotatedAt(topic.now())
                                     : it);
         }
-        return new Rotated(true, key, all.rotated, all.skipped, all.failed, List.of());
+        return new Rotated(true, key, wasActive, all.rotated, all.skipped, all.failed, List.of());
     }
 
     private static Outcome tryRotating(EncryptionTopic topic, AccountId account, KeyChain chain) {
@@ -190,7 +194,13 @@ public record RotateKeys(
             out.line(
                     "master key %s is active, and opens %s data keys; those of %s erased accounts were left out",
                     result.key, result.rotated, result.skipped);
-            out.line("take a backup, and then run 'culver encryption retire' for each older key");
+            if (result.wasActive) {
+                out.note(
+                        "warning: that key was active already; for a new one, wait until 'culver encryption status' shows it first in the file");
+            } else {
+                out.line(
+                        "take a backup, and then run 'culver encryption retire' for each older key");
+            }
         }
     }
 }
