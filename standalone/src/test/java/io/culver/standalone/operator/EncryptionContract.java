@@ -293,6 +293,7 @@ abstract class EncryptionContract {
             String said = site.must("encryption retire " + fingerprint(1));
             assertSays("the keys of 1 erased accounts were deleted", said);
             assertSays(ids.get("lately") + ": not shredded yet", said);
+            assertSays(ids.get("deleted") + ": not shredded yet: it is deleted", said);
             assertSays("unreadable for ALL accounts", said);
             assertSays("are open: order", said);
             ids.forEach((name, id) ->

@@ -17,6 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -119,9 +120,12 @@ public record RetireKey(
         KeyChain chain = checked(topic);
         Instant rotated = chain.rotated().orElseThrow();
         List<Verdict> verdicts = new ArrayList<>();
+        Set<AccountId> unremoved = topic.walks().deleted();
         topic.walks()
                 .keys(
-                        (account, row) -> judge(topic, chain, account, row),
+                        (account, row) ->
+                                judge(topic, chain, account, row)
+                                        .or(() -> ifAmong(unremoved, account)),
                         batch -> {
                             batch.forEach(it -> it.ifPresent(verdicts::add));
                             progress.accept(new Retired(false, 0, List.of(), rotated, List.of()));
@@ -138,6 +142,15 @@ public record RetireKey(
                 .changeChain(it -> it.keys().contains(fingerprint) ? it.retiring(fingerprint) : it);
         return new Retired(
                 true, deleted, List.of(), rotated, topic.neighbours().openMatters().get());
+    }
+
+    private static Optional<Verdict> ifAmong(Set<AccountId> unremoved, AccountId account) {
+        return unremoved.contains(account)
+                ? Optional.of(
+                        Verdict.kept(
+                                account,
+                                "not shredded yet: it is deleted, but its data are still stored"))
+                : Optional.empty();
     }
 
     /** Absent for the key of a live account. Fails if such a key would be lost. */

@@ -10,9 +10,11 @@ import io.culver.model.AccountId;
 import io.culver.storage.Parallel;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -41,6 +43,13 @@ record Walks(AccountDirectory directory, KeyRows rows) {
             directory.forEachDeletion(first, last, it -> entries.add(it.entry()));
             batches.accept(map(entries, step));
         }
+    }
+
+    /** The deleted accounts whose data are not removed yet. */
+    Set<AccountId> deleted() {
+        Set<AccountId> deleted = new HashSet<>();
+        directory.forEachDeletion(it -> deleted.add(it.entry().account()));
+        return deleted;
     }
 
     /** The step's second argument fails with {@code CORRUPTION} if the row is damaged. */
