@@ -219,6 +219,10 @@ abstract class EncryptionContract {
                     it.getValue(),
                     assertThrows(RuntimeException.class, () -> open("a", true).close()).toString());
         }
+        Files.delete(folder.resolve("master-keys"));
+        assertSays(
+                "master-keys does not exist",
+                assertThrows(RuntimeException.class, () -> open("a", true).close()).toString());
         String[] withoutFile = store("a").toArray(String[]::new);
         assertSays(
                 fingerprint(1),

@@ -51,6 +51,16 @@ public final class MasterKeys {
         }
     }
 
+    /** Why the file cannot be used now, if so. */
+    public Optional<String> fault() {
+        try {
+            learn(file.get());
+            return Optional.empty();
+        } catch (RuntimeException failure) {
+            return Optional.of(String.valueOf(failure.getMessage()));
+        }
+    }
+
     /** Reads the file again if the key is unknown. */
     public Optional<SealingKey> find(String fingerprint) {
         if (!known.containsKey(fingerprint)) {

@@ -168,6 +168,7 @@ public final class EncryptionTopic implements Topic {
         if (!missing.containsAll(lacking)) {
             log.atError()
                     .addKeyValue("keys", String.join(", ", lacking))
+                    .addKeyValue("cause", rows.masters().fault().orElse("no line has it"))
                     .log("The file of master keys lacks a key that is in use");
         }
         now.addAll(lacking);
