@@ -459,7 +459,7 @@ class OldMailTest {
                         Map.of("mebibytes-per-second", 0),
                         "at least 1",
                         Map.of("keys", folder + "/none"),
-                        "does not have keys")
+                        "does not exist")
                 .forEach((settings, cause) -> {
                     String refusal =
                             String.valueOf(
