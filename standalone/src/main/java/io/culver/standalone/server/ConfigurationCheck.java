@@ -6,6 +6,7 @@ import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
 import io.culver.storage.bucket.Bucket;
+import io.culver.storage.codec.MasterKeys;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -93,6 +94,10 @@ public final class ConfigurationCheck {
             harmless.put("culver.mailbox.successor-time", "0s");
             harmless.put("culver.warm-up", false);
             harmless.put("culver.lmtp.socket", "");
+            if (!String.valueOf(harmless.getOrDefault(MasterKeys.SETTING, "")).isEmpty()) {
+                // The log would say that a store was encrypted.
+                harmless.put("culver.mailbox.encrypt-new-store", false);
+            }
             CulverServer.start(Settings.of(harmless)).close();
         } finally {
             PrivateFiles.deleteDirectory(data);
