@@ -1,6 +1,5 @@
 package io.culver.node.admin.encryption;
 
-import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.contents.StoredGlobalScripts;
@@ -134,9 +133,7 @@ public final class EncryptionTopic implements Topic {
     boolean needsKey(AccountId account) {
         return account.equals(Encryption.INSTALLATION)
                 || core.mail().store().accountLog().head(account).isPresent()
-                || registry()
-                        .find(AccountSections.INTENTS.of(account).text(), account.toString())
-                        .isPresent()
+                || core.accounts().accounts().intents().find(account).isPresent()
                 || core.mail().owners().guard().keeps(account);
     }
 
