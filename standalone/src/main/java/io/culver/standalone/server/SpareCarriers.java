@@ -69,6 +69,9 @@ final class SpareCarriers implements AutoCloseable {
                 change(-1);
                 lastChange = System.nanoTime();
             }
+            if (added > 0) {
+                startMissingCarrier();
+            }
             LockSupport.parkNanos((areAllTaken || added > 0 ? BUSY_CHECK : IDLE_CHECK).toNanos());
         }
         change(-added);
@@ -77,7 +80,20 @@ final class SpareCarriers implements AutoCloseable {
     private synchronized void change(int more) {
         added += more;
         SCHEDULER.setParallelism(Math.max(USUAL, SCHEDULER.getParallelism() + more));
-        // The pool starts a carrier only when it gets a task.
+    }
+
+    /**
+     * The scheduler starts a carrier only when a task arrives in an empty one of its queues. A
+     * thread keeps to one queue, where tasks may wait already. So each try comes from a new thread.
+     */
+    private static void startMissingCarrier() {
+        if (SCHEDULER.getMountedVirtualThreadCount() < SCHEDULER.getParallelism()
+                && SCHEDULER.getQueuedVirtualThreadCount() > 0) {
+            Thread.ofPlatform().name("spare-carriers").daemon().start(SpareCarriers::submitNothing);
+        }
+    }
+
+    private static void submitNothing() {
         Thread.startVirtualThread(() -> {});
     }
 

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 class SpareCarriersTest {
     private volatile boolean isOver;
 
-    /** Without further carriers, the last two threads would never run. */
+    /** Without further carriers, the last eight threads would never run. */
     @Test
     void threadsRunWhileOthersComputeOnAllCarriersWithoutGivingWay() {
         try (var carriers = new SpareCarriers(() -> 0)) {
-            var running = new CountDownLatch(Runtime.getRuntime().availableProcessors() + 2);
+            var running = new CountDownLatch(Runtime.getRuntime().availableProcessors() + 8);
             for (long i = running.getCount(); i > 0; i--) {
                 Thread.startVirtualThread(() -> {
                     running.countDown();
