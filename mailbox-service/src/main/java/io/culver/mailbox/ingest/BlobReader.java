@@ -70,11 +70,17 @@ public final class BlobReader {
         while (at < end) {
             long index = at / MailboxLimits.CHUNK_OCTETS;
             long start = index * MailboxLimits.CHUNK_OCTETS;
-            byte[] chunk = chunk(blob, Math.toIntExact(index), stored);
+            IntactChunk chunk = chunk(blob, Math.toIntExact(index), stored);
             int from = Math.toIntExact(at - start);
-            int to = Math.toIntExact(Math.min(end - start, chunk.length));
+            int to = Math.toIntExact(Math.min(end - start, chunk.length()));
             at = start + to;
-            sink.accept(piece(chunk, from, to), at == end);
+            if (to - from == chunk.length()) {
+                sink.acceptWhole(chunk, at == end);
+            } else {
+                sink.accept(
+                        Octets.wrap(Arrays.copyOfRange(chunk.plain().shared(), from, to)),
+                        at == end);
+            }
         }
     }
 
@@ -94,27 +100,23 @@ public final class BlobReader {
             return Optional.empty();
         }
         BlobId id = beginning.get().blob();
-        byte[] octets = ChunkFormat.decode(id, 0, beginning.get().stored());
-        last = new Chunk(id, 0, octets);
-        return octets.length < MailboxLimits.CHUNK_OCTETS
-                ? Optional.of(new Blob(id, new DataSize(octets.length)))
+        IntactChunk first = IntactChunk.of(id, 0, beginning.get().stored());
+        last = new Chunk(id, 0, first);
+        return first.length() < MailboxLimits.CHUNK_OCTETS
+                ? Optional.of(new Blob(id, new DataSize(first.length())))
                 : Optional.empty();
     }
 
-    private static Octets piece(byte[] chunk, int from, int to) {
-        boolean isWhole = from == 0 && to == chunk.length;
-        return Octets.wrap(isWhole ? chunk : Arrays.copyOfRange(chunk, from, to));
-    }
-
-    private byte[] chunk(Blob blob, int index, IntFunction<Octets> stored) {
+    private IntactChunk chunk(Blob blob, int index, IntFunction<Octets> stored) {
         Chunk known = last;
         if (known != null && known.blob.equals(blob.id()) && known.index == index) {
             return known.octets;
         }
         long start = (long) index * MailboxLimits.CHUNK_OCTETS;
         long length = Math.min(blob.size().octets() - start, MailboxLimits.CHUNK_OCTETS);
-        byte[] octets =
-                ChunkFormat.decode(blob.id(), index, stored.apply(index), Math.toIntExact(length));
+        IntactChunk octets =
+                IntactChunk.of(blob.id(), index, stored.apply(index))
+                        .withLength(Math.toIntExact(length));
         last = new Chunk(blob.id(), index, octets);
         return octets;
     }
@@ -158,8 +160,12 @@ public final class BlobReader {
     @FunctionalInterface
     public interface Sink {
         void accept(Octets piece, boolean isLast);
+
+        /** Receives a piece that is a whole chunk. */
+        default void acceptWhole(IntactChunk chunk, boolean isLast) {
+            accept(chunk.plain(), isLast);
+        }
     }
 
-    @SuppressWarnings("ArrayRecordComponent") // never leaves this class, never compared
-    private record Chunk(BlobId blob, int index, byte[] octets) {}
+    private record Chunk(BlobId blob, int index, IntactChunk octets) {}
 }

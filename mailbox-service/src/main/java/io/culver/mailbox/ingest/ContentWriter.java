@@ -144,9 +144,9 @@ public final class ContentWriter {
     private void flush() {
         int index = written++;
         Octets encoded =
-                isKeptWhole || blobs.compresses(filled)
+                isKeptWhole
                         ? ChunkFormat.encodePlain(blob, index, chunk, filled)
-                        : ChunkFormat.encode(blob, index, chunk, filled);
+                        : ChunkFormat.encodeFor(blobs, blob, index, chunk, filled);
         if (isKeptWhole) {
             whole = Optional.of(encoded);
         } else {

@@ -1,6 +1,7 @@
 package io.culver.mailbox.limits;
 
 import io.culver.model.DataSize;
+import io.culver.proto.chunk.ChunkCodec;
 import java.time.Duration;
 
 /**
@@ -23,7 +24,7 @@ public final class MailboxLimits {
     public static final int APPEND_PIECE_OCTETS = 256 * 1024;
 
     /** A chunk before compression: the unit of writing to the store, and what a reader buffers. */
-    public static final int CHUNK_OCTETS = 128 * 1024;
+    public static final int CHUNK_OCTETS = ChunkCodec.OCTETS;
 
     /** Concurrent writes of one APPEND: their chunks are on the heap. */
     public static final int PENDING_WRITES = 8;

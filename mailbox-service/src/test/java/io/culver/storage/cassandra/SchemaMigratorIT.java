@@ -61,7 +61,7 @@ class SchemaMigratorIT {
                             + " schema_migrator.blob_chunk WITH read_repair = 'BLOCKING'",
                     refusalOf(config));
 
-            int next = SchemaMigrator.IS_ENCRYPTED + 1;
+            int next = SchemaMigrator.NEEDS_07 + 1;
             session.execute(
                     "INSERT INTO schema_version (version, runner, done) VALUES (%s, uuid(), true) IF NOT EXISTS"
                             .formatted(next));

@@ -299,6 +299,12 @@ public final class ClusterBackup {
                 throw new BackupException(
                         "the backup was begun with another cluster or keyspace, or tables were added since");
             }
+            // Its manifest would let an earlier version restore chunks that it cannot read.
+            if (ClusterSurvey.decodesBase64(cluster.schemaVersions())
+                    && !ClusterSurvey.decodesBase64(plan.schema())) {
+                throw new BackupException(
+                        "'cluster upgrade-chunks' has run since the backup began: take another one");
+            }
             if (!cluster.memberIds()
                     .equals(plan.nodes().stream().map(Member::id).collect(Collectors.toSet()))) {
                 throw new BackupException(

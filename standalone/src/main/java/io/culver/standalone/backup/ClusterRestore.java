@@ -99,6 +99,9 @@ public final class ClusterRestore {
             if (ClusterSurvey.hasHolds(plan.schema())) {
                 store.positions().markHolds();
             }
+            if (ClusterSurvey.decodesBase64(plan.schema())) {
+                store.blobs().base64Mark().orElseThrow().set();
+            }
             // Marks an encrypted keyspace before an earlier version can open it.
             EncryptionStart.run(store, false, plan.begun(), new SecureRandom());
             progress.step("checking the names of all accounts");

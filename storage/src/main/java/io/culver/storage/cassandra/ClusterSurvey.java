@@ -83,6 +83,10 @@ public final class ClusterSurvey implements AutoCloseable {
         return schemaVersions.contains(SchemaMigrator.HAS_HOLDS);
     }
 
+    public static boolean decodesBase64(List<Integer> schemaVersions) {
+        return schemaVersions.contains(SchemaMigrator.DECODES_BASE64);
+    }
+
     public String name() {
         return Columns.text(local(), "cluster_name");
     }

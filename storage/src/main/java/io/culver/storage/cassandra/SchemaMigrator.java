@@ -73,8 +73,11 @@ final class SchemaMigrator {
      */
     static final int HAS_HOLDS = 7;
 
-    /** Recorded once the keyspace is encrypted. Rows 5 to 7 then stay, too. */
-    static final int IS_ENCRYPTED = 8;
+    /**
+     * Recorded once the keyspace has {@link #DECODES_BASE64}, or is encrypted. In the second case,
+     * rows 5 to 7 stay, too.
+     */
+    static final int NEEDS_07 = 8;
 
     private static final int FIRST_ADDITION = 1_001;
 
@@ -83,6 +86,9 @@ final class SchemaMigrator {
      * metas. No earlier version can have processes there.
      */
     static final int JOINS_SMALL_MESSAGES = 2_001;
+
+    /** Recorded, after {@link #NEEDS_07}, once chunks may have decoded base64. */
+    static final int DECODES_BASE64 = 2_002;
 
     /** Recorded while a backup is restored into the keyspace, with its id as the runner. */
     static final int RESTORING = 3_001;
@@ -140,7 +146,7 @@ final class SchemaMigrator {
                     "A backup is being restored into Cassandra keyspace %s: wait for culver restore, or run it again"
                             .formatted(config.keyspace()));
         }
-        if (versions.find(IS_ENCRYPTED + 1).isPresent()) {
+        if (versions.find(NEEDS_07 + 1).isPresent()) {
             throw new UnusableStoreException(
                     "Cassandra keyspace %s was upgraded by a newer version of Culver: run that version"
                             .formatted(config.keyspace()));
@@ -161,9 +167,10 @@ final class SchemaMigrator {
 
     /** Whether this version of Culver knows a recorded version. */
     static boolean isKnown(int version) {
-        return (version >= 1 && version <= IS_ENCRYPTED)
+        return (version >= 1 && version <= NEEDS_07)
                 || (version >= FIRST_ADDITION && version < FIRST_ADDITION + ADDITIONS.size())
                 || version == JOINS_SMALL_MESSAGES
+                || version == DECODES_BASE64
                 || version == RESTORING;
     }
 
@@ -232,7 +239,7 @@ final class SchemaMigrator {
     private void upgradeTo(int version, String file) {
         if (versions.find(version).isEmpty() && versions.begin(version, runner)) {
             if (version == 1) {
-                var _ = versions.begin(JOINS_SMALL_MESSAGES, runner);
+                markAsNew();
             }
             apply(version, file);
             return;
@@ -254,6 +261,15 @@ final class SchemaMigrator {
                 return;
             }
             LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    /** A keyspace for a restore gets the chunk format of its backup instead. */
+    private void markAsNew() {
+        var _ = versions.begin(JOINS_SMALL_MESSAGES, runner);
+        if (versions.find(RESTORING).isEmpty()) {
+            var _ = versions.begin(NEEDS_07, runner);
+            var _ = versions.begin(DECODES_BASE64, runner);
         }
     }
 

@@ -24,7 +24,7 @@ public final class VersionMark implements NeedsBucket {
     private final CqlClient client;
     private final int version;
 
-    private VersionMark(CqlClient client, int version) {
+    VersionMark(CqlClient client, int version) {
         this.client = client;
         this.version = version;
     }
@@ -51,7 +51,7 @@ public final class VersionMark implements NeedsBucket {
     /** Each earlier version looks only for the row after the last one that it knows. */
     public static void markEncrypted(CqlClient client) {
         markHolds(client);
-        new VersionMark(client, SchemaMigrator.IS_ENCRYPTED).set(true);
+        new VersionMark(client, SchemaMigrator.NEEDS_07).set(true);
     }
 
     public static VersionMark ofHolds(CqlClient client) {

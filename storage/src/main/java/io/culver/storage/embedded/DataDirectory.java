@@ -39,7 +39,11 @@ final class DataDirectory {
     /** Added to any of these once the store is encrypted. */
     private static final int ENCRYPTED = 16;
 
-    private static final int HIGHEST = FORMAT + WITH_BUCKET + AS_SITE + WITH_HOLDS + ENCRYPTED;
+    /** Added to any of these once chunks may have decoded base64. */
+    private static final int DECODES_BASE64 = 32;
+
+    private static final int HIGHEST =
+            FORMAT + WITH_BUCKET + AS_SITE + WITH_HOLDS + ENCRYPTED + DECODES_BASE64;
 
     private static final String PREFIX = "culver-store ";
 
@@ -60,6 +64,7 @@ final class DataDirectory {
         Path format = directory.resolve("FORMAT");
         if (Files.notExists(format) && Files.notExists(database(directory))) {
             create(directory, true, false);
+            markBase64(directory);
         }
         if (Files.exists(format) && text(format).chars().allMatch(it -> it == 0)) {
             log.atWarn()
@@ -100,6 +105,14 @@ final class DataDirectory {
         add(directory, ENCRYPTED);
     }
 
+    static boolean decodesBase64(Path directory) throws IOException {
+        return has(directory, DECODES_BASE64);
+    }
+
+    static void markBase64(Path directory) throws IOException {
+        add(directory, DECODES_BASE64);
+    }
+
     private static boolean has(Path directory, int mark) throws IOException {
         return Files.exists(directory.resolve("FORMAT"))
                 && ((number(directory) - EARLIEST) & mark) != 0;
@@ -125,7 +138,8 @@ final class DataDirectory {
                         + (needsBucket ? WITH_BUCKET : 0)
                         + (isSite(directory) ? AS_SITE : 0)
                         + (hasHolds(directory) ? WITH_HOLDS : 0)
-                        + (isEncrypted(directory) ? ENCRYPTED : 0);
+                        + (isEncrypted(directory) ? ENCRYPTED : 0)
+                        + (decodesBase64(directory) ? DECODES_BASE64 : 0);
         PrivateFiles.write(directory.resolve("FORMAT"), PREFIX + format + "\n");
     }
 

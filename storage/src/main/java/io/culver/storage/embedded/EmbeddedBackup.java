@@ -56,6 +56,9 @@ public final class EmbeddedBackup implements StoreBackup {
             if (marks.isEncrypted()) {
                 DataDirectory.markEncrypted(part);
             }
+            if (marks.base64().isSet()) {
+                DataDirectory.markBase64(part);
+            }
             PrivateFiles.write(part.resolve(Recovery.BACKUP), "");
             DurableFiles.rename(part, directory);
         } catch (IOException e) {

@@ -5,6 +5,7 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Round;
+import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.watch.Watches;
 import io.culver.node.admin.lastbackup.LastBackup;
 import io.culver.node.feature.bucket.BucketTopic;
@@ -32,6 +33,7 @@ public record ClusterTopic(
         Peers peers,
         Watches watches,
         Supplier<StoreLayout> layout,
+        BlobStore blobs,
         StoreCopy copy,
         HoldStore holds,
         Surroundings process,
@@ -48,7 +50,8 @@ public record ClusterTopic(
                             CheckCluster.class,
                             ShowCluster.class,
                             ShowOutage.class,
-                            TuneTables.class),
+                            TuneTables.class,
+                            UpgradeChunks.class),
                     Map.of("cluster", "Shows the state of the cluster."));
 
     public static ClusterTopic of(
@@ -63,6 +66,7 @@ public record ClusterTopic(
                 core.node().peers(),
                 core.watches(),
                 core.mail().store().layout(),
+                core.mail().store().blobs(),
                 core.copy(),
                 new HoldStore(
                         core.accounts().store().registry(),

@@ -10,6 +10,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.Base64Mark;
 import io.culver.storage.Compaction;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +28,7 @@ final class CassandraBlobStore implements BlobStore {
     private final MessageMetaTable metas;
     private final Predicate<DataSize> isBesideMeta;
     private final RecentRows<Key> recent;
+    private final Base64Mark mark;
 
     /**
      * @param isBesideMeta whether new messages of a size have their octets beside their metas
@@ -35,7 +37,9 @@ final class CassandraBlobStore implements BlobStore {
             BlobChunkTable table,
             MessageMetaTable metas,
             Predicate<DataSize> isBesideMeta,
+            Base64Mark mark,
             boolean isCached) {
+        this.mark = mark;
         this.recent = new RecentRows<>(isCached);
         this.table = table;
         this.metas = metas;
@@ -53,7 +57,7 @@ final class CassandraBlobStore implements BlobStore {
 
     @Override
     public BlobStore uncached() {
-        return new CassandraBlobStore(table, metas, isBesideMeta, false);
+        return new CassandraBlobStore(table, metas, isBesideMeta, mark, false);
     }
 
     /** Caches the only chunk of a message that was written beside its meta. */
@@ -160,5 +164,10 @@ final class CassandraBlobStore implements BlobStore {
     @Override
     public Optional<Compaction> compaction() {
         return Optional.of(table.compaction());
+    }
+
+    @Override
+    public Optional<Base64Mark> base64Mark() {
+        return Optional.of(mark);
     }
 }

@@ -13,6 +13,7 @@ import io.culver.storage.StoreBackup;
 import io.culver.storage.cassandra.CassandraCluster;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.CqlClient;
+import io.culver.storage.cassandra.KeyspaceBase64Mark;
 import io.culver.storage.cassandra.VersionMark;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
@@ -90,7 +91,13 @@ public final class CassandraStore {
         var metas = new MessageMetaTable(client);
         Predicate<DataSize> isBesideMeta =
                 size -> joinsSmallMessages && size.octets() <= SMALL_OCTETS;
-        var blobs = new CassandraBlobStore(new BlobChunkTable(client), metas, isBesideMeta, true);
+        var blobs =
+                new CassandraBlobStore(
+                        new BlobChunkTable(client),
+                        metas,
+                        isBesideMeta,
+                        new KeyspaceBase64Mark(client),
+                        true);
         String id = client.readStoreId();
         UUID randomId = client.readRandomId();
         AccountStore accounts = CassandraAccountStore.on(client);

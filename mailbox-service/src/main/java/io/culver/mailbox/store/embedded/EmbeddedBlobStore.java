@@ -9,6 +9,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.Base64Mark;
 import io.culver.storage.FileScrub;
 import io.culver.storage.embedded.Batch;
 import io.culver.storage.embedded.ColumnFamily;
@@ -26,8 +27,10 @@ import java.util.Optional;
 final class EmbeddedBlobStore implements BlobStore {
     private final Database database;
     private final SmallMessages small;
+    private final Base64Mark mark;
 
-    EmbeddedBlobStore(Database database) {
+    EmbeddedBlobStore(Database database, Base64Mark mark) {
+        this.mark = mark;
         this.database = database;
         this.small = new SmallMessages(database);
     }
@@ -136,5 +139,10 @@ final class EmbeddedBlobStore implements BlobStore {
 
     private static byte[] key(BlobId blob, int chunk) {
         return RowKeys.of(blob.value(), chunk);
+    }
+
+    @Override
+    public Optional<Base64Mark> base64Mark() {
+        return Optional.of(mark);
     }
 }

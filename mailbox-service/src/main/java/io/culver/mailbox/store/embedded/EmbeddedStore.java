@@ -35,8 +35,8 @@ public final class EmbeddedStore {
     public static Store open(EmbeddedConfig config, EncryptionConfig encryption) {
         var recovery = new Recovery(config.directory());
         Database database = recovery.open(config);
-        var blobs = new EmbeddedBlobStore(database);
         var marks = new FormatMarks(config.directory(), database);
+        var blobs = new EmbeddedBlobStore(database, marks.base64());
         // No other process can share the store, so its id need not outlast this one.
         String id = "an embedded store (%s)".formatted(UUID.randomUUID());
         var logs = new EmbeddedAccountLog(database);

@@ -131,9 +131,9 @@ final class ContentCopy {
         BlobStore blobs = store.blobs();
         boolean isKeptWhole = store.messages().keepsOctets(meta.size());
         Octets chunk =
-                isKeptWhole || blobs.compresses(plain.length)
+                isKeptWhole
                         ? ChunkFormat.encodePlain(meta.blob(), index, plain, plain.length)
-                        : ChunkFormat.encode(meta.blob(), index, plain, plain.length);
+                        : ChunkFormat.encodeFor(blobs, meta.blob(), index, plain, plain.length);
 
         if (!begun.isWhole()) {
             writes.begin(() -> blobs.put(account, meta.blob(), index, chunk));

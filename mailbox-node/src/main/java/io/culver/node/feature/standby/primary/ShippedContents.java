@@ -2,6 +2,7 @@ package io.culver.node.feature.standby.primary;
 
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.codec.meta.StoredMeta;
+import io.culver.mailbox.ingest.ChunkFormat;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MessageStore;
@@ -21,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Reads contents as they are stored, in the order in which they are wanted. A content ends early at
- * a chunk that is damaged or missing.
+ * Reads contents for a standby of any version, in the order in which they are wanted. A content
+ * ends early at a chunk that is damaged or missing.
  */
 public record ShippedContents(MessageStore metas, BlobStore blobs) {
     void read(AccountId account, List<EmailId> emails, Consumer<AccountPart.Content> out) {
@@ -67,7 +68,8 @@ public record ShippedContents(MessageStore metas, BlobStore blobs) {
                                     unlessLost(() -> blobs.beginnings(account, Map.of(email, blob)))
                                             .map(it -> it.get(blob.id())));
             for (int index = 0; chunk.isPresent(); index++) {
-                out.accept(new AccountPart.Content(email, meta, index, List.of(chunk.get())));
+                Octets sent = ChunkFormat.forOtherStores(blob.id(), index, chunk.get());
+                out.accept(new AccountPart.Content(email, meta, index, List.of(sent)));
                 int next = index + 1;
                 chunk =
                         next < blob.chunks()

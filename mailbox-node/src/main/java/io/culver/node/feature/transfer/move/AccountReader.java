@@ -8,6 +8,7 @@ import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.ObjectId;
+import io.culver.mailbox.ingest.ChunkFormat;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
@@ -45,8 +46,8 @@ import org.roaringbitmap.longlong.LongIterator;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
- * Reads accounts whole, also while they are in use. Passes on octets as they are stored: what is
- * damaged stays so, and what is missing is left out.
+ * Reads accounts whole, also while they are in use. Passes on chunks in formats that all versions
+ * read. What is damaged stays so, and what is missing is left out.
  */
 public final class AccountReader {
     private final AccountOwners owners;
@@ -154,18 +155,20 @@ public final class AccountReader {
             Consumer<AccountPart> out) {
         int count = meta.blob().chunks();
         int first = 0;
-        List<Octets> piece = new ArrayList<>(List.of(beginning));
+        BlobId blob = meta.blob().id();
+        List<Octets> piece =
+                new ArrayList<>(List.of(ChunkFormat.forOtherStores(blob, 0, beginning)));
         for (int next = 1; next < count; next++) {
             if (piece.size() == MailboxLimits.PENDING_WRITES) {
                 out.accept(new AccountPart.Content(email, meta, first, piece));
                 piece.clear();
                 first = next;
             }
-            Optional<Octets> chunk = chunk(account, email, meta.blob().id(), next);
+            Optional<Octets> chunk = chunk(account, email, blob, next);
             if (chunk.isEmpty()) {
                 break;
             }
-            piece.add(chunk.get());
+            piece.add(ChunkFormat.forOtherStores(blob, next, chunk.get()));
         }
         out.accept(new AccountPart.Content(email, meta, first, piece));
     }
