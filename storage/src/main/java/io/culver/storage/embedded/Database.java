@@ -167,6 +167,14 @@ public final class Database implements AutoCloseable {
     }
 
     /**
+     * A value whose checksum the caller checks, as RocksDB's own takes ten times as long. If the
+     * result is empty or wrong, only {@link #get} tells why, and reports a damaged file.
+     */
+    public Optional<byte[]> getUnchecked(ColumnFamily family, byte[] key) {
+        return reads.getUnchecked(family, key);
+    }
+
+    /**
      * The values in the order of the keys. Empty for those that do not exist, but also for damaged
      * ones: only {@link #get} tells which.
      */

@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -42,6 +43,11 @@ final class RocksGuard {
     private final ReadWriteLock use = new ReentrantReadWriteLock();
 
     private final AtomicBoolean isFailing = new AtomicBoolean();
+
+    /** The carriers that may wait for the disk: the other half keeps all other sessions going. */
+    private final Semaphore carriers =
+            new Semaphore(Runtime.getRuntime().availableProcessors() / 2);
+
     private boolean isClosed;
 
     RocksGuard(DamagedFiles damaged) {
@@ -64,6 +70,21 @@ final class RocksGuard {
             throw e.getCause() instanceof RuntimeException failure ? failure : e;
         } catch (RejectedExecutionException _) {
             throw WriteQueue.closed();
+        }
+    }
+
+    /**
+     * As {@link #read}, for one value. The system has most in its cache, and then changing threads
+     * would take longer than reading.
+     */
+    <T> T readBriefly(Call<T> call) {
+        if (!carriers.tryAcquire()) {
+            return read(call);
+        }
+        try {
+            return readHere(call);
+        } finally {
+            carriers.release();
         }
     }
 

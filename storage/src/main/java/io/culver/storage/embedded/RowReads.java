@@ -20,11 +20,18 @@ import org.rocksdb.Slice;
  * other rows and long scans are read on the threads for the disk. Thread-safe.
  */
 final class RowReads {
+    /** RocksDB has no code for this. */
+    private static final String NEEDS_BLOB_FILE = "Cannot read blob";
+
     private final RocksDB rocks;
     private final Map<ColumnFamily, ColumnFamilyHandle> families;
     private final WriteQueue writes;
     private final RocksGuard guard;
     private final ReadOptions memoryOnly = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
+
+    /** What it reads unchecked must not enter the cache, which all others trust. */
+    private final ReadOptions unchecked =
+            new ReadOptions().setVerifyChecksums(false).setFillCache(false);
 
     RowReads(
             RocksDB rocks,
@@ -42,6 +49,21 @@ final class RowReads {
         return cached.mayBeOnDisk
                 ? guard.read(() -> Optional.ofNullable(rocks.get(families.get(family), key)))
                 : cached.value;
+    }
+
+    /** See {@link Database#getUnchecked}. */
+    Optional<byte[]> getUnchecked(ColumnFamily family, byte[] key) {
+        Cached cached = cached(family, key);
+        if (!cached.isInBlobFile) {
+            return cached.value;
+        }
+        return guard.readBriefly(() -> {
+            try {
+                return Optional.ofNullable(rocks.get(families.get(family), unchecked, key));
+            } catch (RocksDBException _) {
+                return Optional.empty(); // the checked read reports it
+            }
+        });
     }
 
     List<Optional<byte[]>> getReadable(ColumnFamily family, List<byte[]> keys) {
@@ -71,8 +93,10 @@ final class RowReads {
      * What memory has of a row.
      *
      * @param value empty if there is none, or it may be on the disk
+     * @param isInBlobFile whether memory has all blocks that lead to the value. RocksDB would trust
+     *     the lengths in a damaged one.
      */
-    private record Cached(Optional<byte[]> value, boolean mayBeOnDisk) {}
+    private record Cached(Optional<byte[]> value, boolean mayBeOnDisk, boolean isInBlobFile) {}
 
     /** Reads memory only, so that this thread need not wait for the disk. */
     private Cached cached(ColumnFamily family, byte[] key) {
@@ -80,21 +104,25 @@ final class RowReads {
         if (!carried.mayBeOnDisk) {
             return carried;
         }
-        return inMemory(
-                        () -> {
-                            byte[] value = rocks.get(families.get(family), memoryOnly, key);
-                            // An empty value can also mean that the index of a table is on the
-                            // disk.
-                            return value != null && value.length == 0
-                                    ? carried
-                                    : new Cached(Optional.ofNullable(value), false);
-                        })
-                .orElse(carried);
+        return guard.readHere(() -> {
+            try {
+                byte[] value = rocks.get(families.get(family), memoryOnly, key);
+                // An empty value can also mean that the index of a table is on the disk.
+                return value != null && value.length == 0
+                        ? carried
+                        : new Cached(Optional.ofNullable(value), false, false);
+            } catch (RocksDBException e) {
+                return new Cached(
+                        Optional.empty(),
+                        true,
+                        String.valueOf(e.getMessage()).startsWith(NEEDS_BLOB_FILE));
+            }
+        });
     }
 
     private Cached carried(ColumnFamily family, byte[] key) {
         Optional<byte[]> value = writes.carried(family, key);
-        return new Cached(value, value.isEmpty());
+        return new Cached(value, value.isEmpty(), false);
     }
 
     /**
@@ -163,5 +191,6 @@ final class RowReads {
     /** Must not be called before the guard is closed. */
     void close() {
         memoryOnly.close();
+        unchecked.close();
     }
 }

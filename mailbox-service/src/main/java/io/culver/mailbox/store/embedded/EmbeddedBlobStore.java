@@ -3,6 +3,7 @@ package io.culver.mailbox.store.embedded;
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.CallSizes;
+import io.culver.mailbox.store.ChunkChecksum;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
@@ -15,8 +16,10 @@ import io.culver.storage.embedded.Batch;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
 import io.culver.storage.embedded.RowKeys;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -55,7 +58,8 @@ final class EmbeddedBlobStore implements BlobStore {
 
     @Override
     public Octets get(BlobId blob, int chunk) {
-        return database.get(ColumnFamily.CHUNK, key(blob, chunk))
+        return getQuickly(blob, chunk)
+                .or(() -> database.get(ColumnFamily.CHUNK, key(blob, chunk)))
                 .map(Octets::wrap)
                 .orElseThrow(() ->
                         new MailException(
@@ -65,11 +69,16 @@ final class EmbeddedBlobStore implements BlobStore {
     @Override
     public Map<BlobId, Octets> beginnings(Collection<BlobId> blobs) {
         Map<BlobId, Octets> found = HashMap.newHashMap(blobs.size());
+        List<BlobId> rest = new ArrayList<>();
+        for (BlobId blob : blobs) {
+            getQuickly(blob, 0)
+                    .ifPresentOrElse(it -> found.put(blob, Octets.wrap(it)), () -> rest.add(blob));
+        }
         var rows =
                 database.getReadable(
-                                ColumnFamily.CHUNK, blobs.stream().map(it -> key(it, 0)).toList())
+                                ColumnFamily.CHUNK, rest.stream().map(it -> key(it, 0)).toList())
                         .iterator();
-        for (BlobId blob : blobs) {
+        for (BlobId blob : rest) {
             rows.next().ifPresent(row -> found.put(blob, Octets.wrap(row)));
         }
         return found;
@@ -135,6 +144,11 @@ final class EmbeddedBlobStore implements BlobStore {
     @Override
     public Optional<FileScrub> scrub() {
         return Optional.of(database.scrub());
+    }
+
+    private Optional<byte[]> getQuickly(BlobId blob, int chunk) {
+        return database.getUnchecked(ColumnFamily.CHUNK, key(blob, chunk))
+                .filter(it -> ChunkChecksum.isRight(blob, chunk, it));
     }
 
     private static byte[] key(BlobId blob, int chunk) {
