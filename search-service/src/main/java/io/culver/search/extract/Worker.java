@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.StreamCorruptedException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -36,6 +35,7 @@ final class Worker implements Closeable {
 
     private final ScratchDirectory directory;
     private final Process process;
+    private final boolean isOptimized;
     private final DataOutputStream out;
     private final DataInputStream in;
     private final ScheduledExecutorService timer;
@@ -47,7 +47,12 @@ final class Worker implements Closeable {
 
     private int documents;
 
-    private Worker(ScratchDirectory directory, Process process, ScheduledExecutorService timer) {
+    private Worker(
+            ScratchDirectory directory,
+            Process process,
+            boolean isOptimized,
+            ScheduledExecutorService timer) {
+        this.isOptimized = isOptimized;
         this.directory = directory;
         this.process = process;
         this.timer = timer;
@@ -60,15 +65,30 @@ final class Worker implements Closeable {
      *
      * @param timer kills the worker when it takes too long
      */
-    static Worker start(WorkerSettings settings, Path directory, ScheduledExecutorService timer)
+    static Worker start(
+            WorkerSettings settings, boolean isOptimized, ScheduledExecutorService timer)
             throws IOException {
-        var scratch = ScratchDirectory.create(directory);
+        var scratch = ScratchDirectory.create(settings.directory());
         try {
-            return new Worker(scratch, WorkerCommand.start(settings, scratch.path()), timer);
+            Process process = WorkerCommand.start(settings, scratch.path(), isOptimized);
+            return new Worker(scratch, process, isOptimized, timer);
         } catch (IOException e) {
             scratch.close();
             throw e;
         }
+    }
+
+    /** Whether it uses the optimizing compiler, whose time counts as that of the documents. */
+    boolean isOptimized() {
+        return isOptimized;
+    }
+
+    /** Whether it has read as many documents as one worker should. */
+    boolean isSpent() {
+        return documents
+                >= (isOptimized
+                        ? SearchLimits.OPTIMIZED_WORKER_DOCUMENTS
+                        : SearchLimits.WORKER_DOCUMENTS);
     }
 
     /** Waits until the worker is ready. False if it fails to start. */

@@ -17,10 +17,16 @@ import java.util.stream.Stream;
 final class WorkerCommand {
     private WorkerCommand() {}
 
-    static Process start(WorkerSettings settings, Path directory) throws IOException {
+    /**
+     * @param isOptimized whether it uses the optimizing compiler, which halves the time for a
+     *     document after half a minute of compiling
+     */
+    static Process start(WorkerSettings settings, Path directory, boolean isOptimized)
+            throws IOException {
         // In a file, because the class path of 200 jars is too long for some systems' command
         // lines.
-        Path arguments = Files.writeString(directory.resolve("arguments"), arguments(settings));
+        Path arguments =
+                Files.writeString(directory.resolve("arguments"), arguments(settings, isOptimized));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var builder =
                 new ProcessBuilder(
@@ -36,7 +42,7 @@ final class WorkerCommand {
         return builder.start();
     }
 
-    private static String arguments(WorkerSettings settings) {
+    private static String arguments(WorkerSettings settings, boolean isOptimized) {
         List<String> options =
                 List.of(
                         "-Xms32m", // otherwise larger machines start with more
@@ -47,7 +53,7 @@ final class WorkerCommand {
                         "-XX:MaxDirectMemorySize=16m",
                         "-XX:ReservedCodeCacheSize=64m",
                         "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
+                        "-XX:TieredStopAtLevel=" + (isOptimized ? 4 : 1),
                         "-XX:+DisableAttachMechanism",
                         "-XX:-UsePerfData",
                         "-XX:-CreateCoredumpOnCrash",

@@ -37,6 +37,12 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
     private final Set<Worker> running = new HashSet<>();
     private boolean isClosed;
 
+    /**
+     * Whether the next worker replaces one that was never idle until it was spent. Only then does
+     * the optimizing compiler pay.
+     */
+    private boolean isBusy;
+
     /** Why documents are skipped that made workers fail, by the key of the document. */
     private final Cache<String, SkipReason> fatal =
             Caffeine.newBuilder()
@@ -98,7 +104,8 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
             }
             SkipReason reason = text.skipped().get();
             // A used worker may have failed because of earlier documents: this one is tried again.
-            if (isFresh || reason == SkipReason.TIME) {
+            // So it is if the compiler may have taken its time.
+            if (!worker.get().isOptimized() && (isFresh || reason == SkipReason.TIME)) {
                 fatal.put(document.key(), reason);
                 return text;
             }
@@ -154,16 +161,24 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
     /** Synchronized with {@link #close}, so that no process is left behind. */
     private synchronized Worker start() throws IOException {
         refuseIfClosed();
-        Worker started = Worker.start(settings, settings.directory(), timer);
+        Worker started = Worker.start(settings, isBusy, timer);
+        isBusy = false;
         running.add(started);
         return started;
     }
 
     private void release(Worker worker) {
-        boolean isReusable = worker.isAlive() && worker.documents() < SearchLimits.WORKER_DOCUMENTS;
+        if (worker.isAlive() && worker.isSpent()) {
+            noteBusy();
+        }
+        boolean isReusable = worker.isAlive() && !worker.isSpent();
         if (!isReusable || !makeIdle(worker)) {
             stop(worker);
         }
+    }
+
+    private synchronized void noteBusy() {
+        isBusy = SearchLimits.OPTIMIZES_WORKERS;
     }
 
     private synchronized boolean makeIdle(Worker worker) {

@@ -236,6 +236,12 @@ public final class SearchLimits {
     /** Documents after which a worker is replaced, because its libraries may leak memory. */
     public static final int WORKER_DOCUMENTS = 5_000;
 
+    /** The same for a worker with the optimizing compiler, which pays after some thousands. */
+    public static final int OPTIMIZED_WORKER_DOCUMENTS = 100_000;
+
+    /** That compiler takes about 100 MiB, which a small machine does not have. */
+    public static final boolean OPTIMIZES_WORKERS = WORKER_HEAP.octets() > 96L << 20;
+
     /** The idle time after which a worker is stopped: starting one takes a second. */
     public static final Duration WORKER_IDLE = Duration.ofMinutes(1);
 

@@ -1,5 +1,6 @@
 package io.culver.search.extract;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import io.culver.search.extract.wire.DocumentHead;
 import io.culver.search.extract.wire.DocumentText;
 import io.culver.search.limits.SearchLimits;
@@ -8,6 +9,7 @@ import java.io.DataOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +56,8 @@ public final class FaultyWorker {
                 answer("young", out);
             }
             case "file names" -> answer(System.getProperty("sun.jnu.encoding"), out);
+            case "compiler" -> answer(compiler(), out);
+            case "slow if optimized" -> act(compiler().equals("4") ? "hang" : "compiler", out);
             case "hoard" -> hoard();
             case "print" -> out.writeBytes("Warning: something is odd");
             case "cut" -> {
@@ -95,5 +99,11 @@ public final class FaultyWorker {
 
     private static void answer(String text, DataOutputStream out) throws IOException {
         new DocumentText(text, Optional.empty()).writeTo(out);
+    }
+
+    private static String compiler() {
+        return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                .getVMOption("TieredStopAtLevel")
+                .getValue();
     }
 }

@@ -76,10 +76,13 @@ class WorkerPoolTest {
     }
 
     @Test
-    void replacesAWorkerAfterItsLastDocument() {
-        for (int i = 0; i <= SearchLimits.WORKER_DOCUMENTS; i++) {
-            assertEquals(text("next"), read("next"));
+    void aBusyWorkerIsFollowedByAnOptimizedOneWhoseCompilerCostsNoDocument() {
+        for (int i = 0; i < SearchLimits.WORKER_DOCUMENTS; i++) {
+            assertEquals(text("1"), read("compiler"));
         }
+        assertEquals(text("4"), read("compiler"));
+
+        assertEquals(text("1"), read("slow if optimized", SHORT));
     }
 
     /** Otherwise it would not find its classes below a directory such as /home/jürgen. */
