@@ -44,6 +44,7 @@ record UpgradeCommands(EarlierVersion version, ClusterProcess newNode, Path fold
             0.5 administrator add monitor --read-only
             0.5 hold add order-17 bob
             0.6 account restored-folders bob
+            0.7 cluster upgrade-chunks
             """;
 
     /** What the earlier node would misread is refused while it runs, and all else is done. */

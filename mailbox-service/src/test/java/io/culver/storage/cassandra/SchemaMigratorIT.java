@@ -8,10 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.metadata.NodeStateListenerBase;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
+import io.culver.storage.Base64Mark;
 import io.culver.storage.UnusableStoreException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -101,6 +105,34 @@ class SchemaMigratorIT {
         assertTrue(joinsSmallMessages(fresh));
         SharedCassandra.createAsBeforeSmallMessagesWereJoined(fresh);
         assertFalse(joinsSmallMessages(fresh));
+    }
+
+    /** Version 0.6 refuses a keyspace with the first of these rows. */
+    @Test
+    void onlyANewKeyspaceDecodesBase64ByItself() {
+        SharedCassandra.open(own).close();
+        CassandraConfig restored = SharedCassandra.config("schema_restored");
+        List<Integer> marks = List.of(SchemaMigrator.NEEDS_07, SchemaMigrator.DECODES_BASE64);
+        assertTrue(versionsOf(own).containsAll(marks));
+
+        try (Store store =
+                CassandraStore.openToRestore(restored, EncryptionConfig.NONE, UUID.randomUUID())
+                        .store()) {
+            Base64Mark mark = store.blobs().base64Mark().orElseThrow();
+            assertFalse(mark.isSet());
+            assertTrue(Collections.disjoint(marks, versionsOf(restored)));
+
+            mark.set();
+
+            assertTrue(mark.isSet());
+            assertTrue(versionsOf(restored).containsAll(marks));
+        }
+    }
+
+    private static List<Integer> versionsOf(CassandraConfig config) {
+        try (CqlSession session = SharedCassandra.connect(config)) {
+            return new SchemaVersionTable(session, new Keyspace(config.keyspace())).list();
+        }
     }
 
     private static boolean joinsSmallMessages(CassandraConfig config) {

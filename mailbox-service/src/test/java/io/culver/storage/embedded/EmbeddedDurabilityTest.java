@@ -237,7 +237,7 @@ class EmbeddedDurabilityTest {
             store.parcels().needsBucket().set(false);
         }
         open().close();
-        assertEquals("culver-store 11\n", Files.readString(directory.resolve("FORMAT")));
+        assertEquals("culver-store 43\n", Files.readString(directory.resolve("FORMAT")));
     }
 
     @Test
@@ -252,18 +252,18 @@ class EmbeddedDurabilityTest {
             assertTrue(store.positions().isSite() && store.parcels().needsBucket().isSet());
             store.parcels().needsBucket().set(false);
         }
-        assertEquals("culver-store 7\n", Files.readString(directory.resolve("FORMAT")));
+        assertEquals("culver-store 39\n", Files.readString(directory.resolve("FORMAT")));
     }
 
     @Test
     void refusesANewerFormat() throws IOException {
         open().close();
-        Files.writeString(directory.resolve("FORMAT"), "culver-store 34\n");
+        Files.writeString(directory.resolve("FORMAT"), "culver-store 66\n");
         var refusal = assertThrows(UnusableStoreException.class, this::open);
         assertEquals(
                 "data directory "
                         + directory
-                        + " was written by a newer Culver (format 34, this one reads 33): run that"
+                        + " was written by a newer Culver (format 66, this one reads 65): run that"
                         + " version; if there was none, "
                         + directory.resolve("FORMAT")
                         + " is damaged",
@@ -312,8 +312,8 @@ class EmbeddedDurabilityTest {
 
             disk.cutPower();
 
-            assertEquals("culver-store 3\n", Files.readString(fresh.resolve("FORMAT")));
-            assertEquals("culver-store 3\n", Files.readString(backup.resolve("FORMAT")));
+            assertEquals("culver-store 35\n", Files.readString(fresh.resolve("FORMAT")));
+            assertEquals("culver-store 35\n", Files.readString(backup.resolve("FORMAT")));
             try (var store = EmbeddedStore.open(EmbeddedConfig.in(backup))) {
                 assertTrue(store.accountLog().head(account).isPresent());
             }

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.standalone.whole.CulverProcess;
+import io.culver.testkit.AttachedFile;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,12 +24,14 @@ class MoveBetweenVersionsIT {
         try (CulverProcess _ = present.start();
                 CulverProcess _ = earlier.start(version)) {
             present.run("account", "add", "ada", "--none");
+            Path mail = Files.write(folder.resolve("file.eml"), AttachedFile.of(300_000));
+            present.run("import", "--account=ada", mail.toString());
             present.run("account", "person", "ada", "Ada Lovelace");
 
             String there = present.run("account", "move", "ada", "--to=" + earlier.data);
 
             assertFalse(there.contains("dropped"), there);
-            earlier.run("account", "verify", "ada");
+            earlier.run("account", "verify", "--content", "ada");
             present.run("account", "delete", "ada");
 
             String back = earlier.run("account", "move", "ada", "--to=" + present.data);
