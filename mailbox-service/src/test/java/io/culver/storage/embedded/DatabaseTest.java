@@ -3,24 +3,31 @@ package io.culver.storage.embedded;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.ingest.ChunkFormat;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.Octets;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -134,6 +141,75 @@ class DatabaseTest {
             database.writeUnsynced(batch -> batch.delete(ColumnFamily.CHUNK, KEY));
             assertEquals(Optional.empty(), database.get(ColumnFamily.CHUNK, KEY));
         }
+    }
+
+    private static Path writeLargeChunk(Path directory, BlobId blob, Octets chunk)
+            throws IOException {
+        try (Store store = EmbeddedStore.open(EmbeddedConfig.in(directory))) {
+            store.blobs().put(blob, 0, chunk);
+        }
+        return DataDirectory.numbered(DataDirectory.database(directory), ".*blob").getFirst();
+    }
+
+    /** Only once RocksDB has checked and cached the blocks that lead to it. */
+    @Test
+    void readsALargeValueUnchecked(@TempDir Path directory) throws IOException {
+        var blob = new BlobId(new UUID(1, 2));
+        var _ = writeLargeChunk(directory, blob, Octets.wrap(filled(100_000, 1)));
+        byte[] key = RowKeys.of(blob.value(), 0);
+
+        try (Database database = open(directory)) {
+            assertEquals(Optional.empty(), database.getUnchecked(ColumnFamily.CHUNK, key));
+            assertTrue(database.get(ColumnFamily.CHUNK, key).isPresent());
+            assertArrayEquals(
+                    filled(100_000, 1),
+                    database.getUnchecked(ColumnFamily.CHUNK, key).orElseThrow());
+        }
+    }
+
+    /** Only RocksDB's own check leads to the name of the file. */
+    @Test
+    void aChunkWithAWrongChecksumIsReadAgainWithRocksDbs(@TempDir Path directory)
+            throws IOException {
+        var blob = new BlobId(new UUID(1, 2));
+        Octets chunk = ChunkFormat.encodePlain(blob, 0, filled(100_000, 1), 100_000);
+        Path file = writeLargeChunk(directory, blob, chunk);
+
+        try (Store store = EmbeddedStore.open(EmbeddedConfig.in(directory));
+                var octets = new RandomAccessFile(file.toFile(), "rw")) {
+            assertEquals(chunk, store.blobs().get(blob, 0));
+            octets.seek(50_000);
+            octets.write(2);
+
+            assertEquals(
+                    MailError.CORRUPTION,
+                    assertThrows(MailException.class, () -> store.blobs().get(blob, 0)).error());
+            assertEquals(Map.of(), store.blobs().beginnings(List.of(blob)));
+        }
+    }
+
+    /** Each read waits until all have begun, as on a slow disk. */
+    @Test
+    void atMostHalfOfTheCarriersWaitForTheDisk(@TempDir Path directory) {
+        int processors = Runtime.getRuntime().availableProcessors();
+        int sessions = processors / 2 + 4;
+        var guard = new RocksGuard(new DamagedFiles(directory, List::of));
+        List<Boolean> areVirtual = new CopyOnWriteArrayList<>();
+        RocksGuard.Call<Boolean> read =
+                () -> {
+                    areVirtual.add(Thread.currentThread().isVirtual());
+                    eventually(() -> areVirtual.size() == sessions);
+                    return true;
+                };
+
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < sessions; i++) {
+                threads.execute(() -> guard.readBriefly(read));
+            }
+        }
+        guard.close(() -> {});
+
+        assertEquals(processors / 2, Collections.frequency(areVirtual, true));
     }
 
     private static Database open(Path directory) throws IOException {
