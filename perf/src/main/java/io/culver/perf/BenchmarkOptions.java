@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param isGrowth measures how the cost of commands grows with the mailbox
  * @param isWaits measures what people wait for
  * @param isCosts measures what operations cost a new and a settled server
+ * @param isSettledOnly the same for a settled server alone
  * @param checkout has an earlier version to compare with
  * @param messages the number of messages in INBOX; the largest one if the growth is measured
  * @param isOnCassandra whether Culver uses Cassandra instead of the embedded store
@@ -30,6 +31,7 @@ record BenchmarkOptions(
         boolean isGrowth,
         boolean isWaits,
         boolean isCosts,
+        boolean isSettledOnly,
         Optional<Path> checkout,
         int messages,
         boolean isOnCassandra,
@@ -38,7 +40,7 @@ record BenchmarkOptions(
         Optional<String> only,
         List<String> given) {
     static final String USAGE =
-            "perf/run [--quick] [--growth] [--waits] [--costs] [--checkout DIR] [--messages N]"
+            "perf/run [--quick] [--growth] [--waits] [--costs] [--settled] [--checkout DIR] [--messages N]"
                     + " [--mail MBOX]"
                     + " [--store embedded|cassandra]"
                     + " [--peers none|dovecot,dovecot-fts,dovecot-preparing,cyrus,james,embedded]"
@@ -60,6 +62,7 @@ record BenchmarkOptions(
         boolean isGrowth = false;
         boolean isWaits = false;
         boolean isCosts = false;
+        boolean isSettledOnly = false;
         Optional<Path> checkout = Optional.empty();
         int messages = 0;
         boolean isOnCassandra = false;
@@ -74,6 +77,7 @@ record BenchmarkOptions(
                 case "--growth" -> isGrowth = true;
                 case "--waits" -> isWaits = true;
                 case "--costs" -> isCosts = true;
+                case "--settled" -> isSettledOnly = true;
                 case "--checkout" -> checkout = Optional.of(file(value(option, rest)));
                 case "--messages" -> messages = number(option, value(option, rest));
                 case "--mail" -> mbox = Optional.of(file(value(option, rest)));
@@ -87,7 +91,9 @@ record BenchmarkOptions(
             messages =
                     isGrowth
                             ? isQuick ? MESSAGES_FULL : MESSAGES_GROWTH
-                            : isQuick || isWaits || isCosts ? MESSAGES_QUICK : MESSAGES_FULL;
+                            : isQuick || isWaits || isCosts || isSettledOnly
+                                    ? MESSAGES_QUICK
+                                    : MESSAGES_FULL;
         }
         if (isGrowth) {
             peers = List.of();
@@ -96,7 +102,8 @@ record BenchmarkOptions(
                 isQuick,
                 isGrowth,
                 isWaits,
-                isCosts,
+                isCosts || isSettledOnly,
+                isSettledOnly,
                 checkout,
                 messages,
                 isOnCassandra,

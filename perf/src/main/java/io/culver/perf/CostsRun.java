@@ -14,6 +14,8 @@ import io.culver.perf.measure.MboxMail;
 import io.culver.perf.measure.Measure;
 import io.culver.perf.measure.MixtureRate;
 import io.culver.perf.measure.Sizes;
+import io.culver.perf.measure.SyncRate;
+import io.culver.perf.measure.Transport;
 import io.culver.perf.report.MarkdownTable;
 import io.culver.perf.report.Report;
 import io.culver.perf.report.Target;
@@ -91,7 +93,7 @@ final class CostsRun implements Measurements {
     public void measureAll(Runnable save) throws IOException, InterruptedException {
         CulverProcess culver = creator.culver("culver_costs", "");
         servers.add(culver);
-        servers.addAll(dovecots(Dovecot.Kind.PLAIN));
+        servers.addAll(dovecots(Dovecot.Kind.PLAIN, Dovecot.Kind.COMPRESSING));
         var mail = new BenchmarkMail(MailMixture.chosen());
         Path mbox = creator.directory().resolve("inbox.mbox");
         var _ =
@@ -112,7 +114,7 @@ final class CostsRun implements Measurements {
             steps.attempt("idle connections", Report.OURS, this::measureIdleConnections);
             save.run();
         }
-        if (options.wants(rows.getFirst().measure.name())) {
+        if (!options.isSettledOnly() && options.wants(rows.getFirst().measure.name())) {
             Thread.sleep(IDLE.minusNanos(System.nanoTime() - idleSince));
             measureRounds(rows.getFirst(), "after idling");
             save.run();
@@ -140,7 +142,11 @@ final class CostsRun implements Measurements {
                 new ArrayList<>(
                         List.of(
                                 new Row(new DownloadRate(sizes), false),
+                                new Row(new DownloadRate(sizes, Transport.TLS), false),
+                                new Row(new SyncRate(sizes, Transport.PLAIN), false),
+                                new Row(new SyncRate(sizes, Transport.TLS), false),
                                 new Row(append, false),
+                                new Row(new AppendRate(1, sizes, arriving, Transport.TLS), false),
                                 new Row(append, true)));
         Stream.concat(
                         CommandRate.all(sizes).stream(),
@@ -155,7 +161,8 @@ final class CostsRun implements Measurements {
     private void measureNewAndSettled(CulverProcess culver, List<Row> all, Runnable save)
             throws IOException, InterruptedException {
         List<Row> rows = all.stream().filter(it -> options.wants(it.measure.name())).toList();
-        for (int round = 0; round < ROUNDS && !rows.isEmpty(); round++) {
+        int newRounds = options.isSettledOnly() || rows.isEmpty() ? 0 : ROUNDS;
+        for (int round = 0; round < newRounds; round++) {
             culver.stop();
             culver.start();
             Thread.sleep(AFTER_START);

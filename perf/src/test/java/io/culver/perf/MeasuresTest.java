@@ -9,6 +9,8 @@ import io.culver.perf.measure.CommandRate;
 import io.culver.perf.measure.MailMixture;
 import io.culver.perf.measure.Measure;
 import io.culver.perf.measure.Sizes;
+import io.culver.perf.measure.SyncRate;
+import io.culver.perf.measure.Transport;
 import io.culver.perf.report.Growth;
 import io.culver.perf.report.MarkdownTable;
 import io.culver.perf.report.Report;
@@ -54,6 +56,7 @@ class MeasuresTest {
         var report = new Report();
         List<Measure> measures = new ArrayList<>(CommandRate.all(SIZES));
         measures.addAll(Measures.compared(SIZES, mail.subList(0, SIZES.appends())));
+        measures.add(new SyncRate(SIZES, Transport.PLAIN));
         for (Measure measure : measures) {
             long before = rows(report);
             measure.run(culver, report);

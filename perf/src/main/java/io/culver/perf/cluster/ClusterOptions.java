@@ -14,6 +14,8 @@ import java.util.stream.Stream;
  * The options of {@code perf/cluster}.
  *
  * @param time after which no row warms up any longer
+ * @param hasProxy whether statements are counted
+ * @param delay of a round trip from the front end to the mailbox node, and from there to Cassandra
  * @param chunkLengths in KiB; this version runs once with each
  */
 record ClusterOptions(
@@ -25,10 +27,13 @@ record ClusterOptions(
         Optional<Path> checkout,
         boolean hasJames,
         boolean hasEncrypted,
+        boolean hasProxy,
+        Duration delay,
         List<Integer> chunkLengths) {
     static final String USAGE =
             "perf/cluster [--quick] [--only ROW,…] [--minutes N] [--mail MBOX] [--checkout DIR]"
-                    + " [--james] [--encrypted] [--replicas N] [--chunk-length KIB,…]";
+                    + " [--james] [--encrypted] [--replicas N] [--chunk-length KIB,…]"
+                    + " [--no-proxy] [--delay MS]";
 
     /** About when the row {@code late-poll} is due. */
     private static final int MINUTES = 18;
@@ -36,6 +41,9 @@ record ClusterOptions(
     ClusterOptions {
         rows = List.copyOf(rows);
         chunkLengths = List.copyOf(chunkLengths);
+        if (delay.isPositive() && (hasJames || !hasProxy)) {
+            throw new IllegalArgumentException("--delay needs the proxy, and is only for Culver");
+        }
         if (hasJames && replicas > 1) {
             throw new IllegalArgumentException("James is measured with one replica only");
         }
@@ -56,6 +64,8 @@ record ClusterOptions(
         boolean hasEncrypted = false;
         int minutes = MINUTES;
         int replicas = 1;
+        boolean hasProxy = true;
+        int delay = 0;
         Optional<Path> mail = Optional.empty();
         Optional<Path> checkout = Optional.empty();
         List<Integer> chunkLengths = List.of();
@@ -66,6 +76,8 @@ record ClusterOptions(
                 case "--quick" -> isQuick = true;
                 case "--james" -> hasJames = true;
                 case "--encrypted" -> hasEncrypted = true;
+                case "--no-proxy" -> hasProxy = false;
+                case "--delay" -> delay = whole(option, value(option, rest), 100);
                 case "--only" -> values(option, rest).map(Row::parse).forEach(only::add);
                 case "--minutes" -> minutes = whole(option, value(option, rest), 600);
                 case "--replicas" -> replicas = whole(option, value(option, rest), 5);
@@ -89,6 +101,8 @@ record ClusterOptions(
                 checkout,
                 hasJames,
                 hasEncrypted,
+                hasProxy && replicas == 1, // the driver would reach the other nodes without it
+                Duration.ofMillis(delay),
                 chunkLengths);
     }
 

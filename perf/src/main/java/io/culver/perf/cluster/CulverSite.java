@@ -16,6 +16,7 @@ import io.culver.perf.server.TestAccount;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.net.ReservedPort;
+import io.culver.testkit.net.TcpLink;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +43,7 @@ final class CulverSite implements AutoCloseable {
     private final ClusterNode mailbox;
     private final Statements statements;
     private final int tlsPort = ReservedPort.next();
+    private final List<TcpLink> links = new ArrayList<>();
     private String passwordHash = "";
     private int requests;
     private Instant firstVisits = Instant.MAX;
@@ -50,7 +53,10 @@ final class CulverSite implements AutoCloseable {
         this.bench = bench;
         this.directory = directory;
         // Rows are deleted only after their mail was indexed.
-        int searches = bench.options().hasAny(Row.SEARCH, Row.OLD_DISK, Row.OLD_ENVELOPES) ? 1 : 0;
+        int searches =
+                bench.options().hasAny(Row.SEARCH, Row.INDEXING, Row.OLD_DISK, Row.OLD_ENVELOPES)
+                        ? 1
+                        : 0;
         int deliverers = bench.options().hasAny(Row.DELIVERY, Row.COLD_DELIVERY) ? 1 : 0;
         cluster =
                 new CulverCluster(
@@ -77,6 +83,9 @@ final class CulverSite implements AutoCloseable {
         cluster.command("prepare"); // otherwise a server would train while it is measured
         cluster.encrypt();
         configure();
+        if (bench.options().delay().isPositive()) {
+            delayLinks(bench.options().delay());
+        }
         mailbox.start();
         firstVisits = Instant.now().plus(ObjectLimits.FIRST_ROUND);
         cluster.start();
@@ -103,7 +112,7 @@ final class CulverSite implements AutoCloseable {
         mailbox.set("mailbox.swept-accounts-per-second", 0);
         cluster.set("search.indexing", "lazy");
         cluster.set("search.copies", "never");
-        cluster.set("search.attachments", false);
+        cluster.set("search.attachments", bench.options().hasAny(Row.INDEXING));
         bucket.settings("objects").forEach(mailbox::set);
         mailbox.set("objects.delete-rows", true);
         mailbox.set("objects.single-copy", true);
@@ -118,9 +127,18 @@ final class CulverSite implements AutoCloseable {
         }
     }
 
-    /** The driver would reach the other nodes of a ring without it. */
     private boolean hasProxy() {
-        return bench.options().replicas() == 1;
+        return bench.options().hasProxy();
+    }
+
+    private void delayLinks(Duration roundTrip) throws IOException {
+        var link = new TcpLink(mailbox.address());
+        links.add(link);
+        link.setRoundTrip(roundTrip);
+        cluster.frontEnds()
+                .getFirst()
+                .set("mailbox.target", "127.0.0.1:" + link.address().getPort());
+        cluster.proxy().delay(roundTrip);
     }
 
     InetSocketAddress imap() {
@@ -223,6 +241,9 @@ final class CulverSite implements AutoCloseable {
     public void close() throws IOException {
         try (bucket) {
             cluster.close();
+            for (TcpLink link : links) {
+                link.close();
+            }
         }
     }
 }

@@ -9,6 +9,7 @@ import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -112,6 +113,16 @@ final class CulverSubject implements Subject {
             case COLD_POLL -> coldPolls();
             case COLD_DELIVERY -> coldDeliveries();
             case FETCH -> downloads();
+            case SYNC -> {
+                makeReaders();
+                yield users.syncs(readers, Corpus.MESSAGES);
+            }
+            case INDEXING -> {
+                makeReaders();
+                yield new Work(1, (_, _) -> index(readers.getLast()))
+                        .inRoundsOf(1)
+                        .ofItems(Corpus.MESSAGES);
+            }
             case ENVELOPES -> {
                 makeReaders();
                 yield envelopes(readers.getFirst());
@@ -154,6 +165,15 @@ final class CulverSubject implements Subject {
                     culver.move(OLD);
                     culver.compacted();
                 });
+    }
+
+    private void index(String account) throws IOException {
+        try {
+            culver.index(account);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
     }
 
     private void makeReaders() throws IOException, InterruptedException {

@@ -32,6 +32,9 @@ record Figures(Map<String, Double> values) {
     static final String RECEIVED = "received";
     static final String DISK = "disk";
 
+    /** Milliseconds of the clock, for all clients together. */
+    static final String ELAPSED = "elapsed";
+
     /** The extremes of {@link #ALL} in the rounds. */
     static final String LEAST = "least";
 

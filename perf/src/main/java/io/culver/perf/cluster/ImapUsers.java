@@ -24,6 +24,9 @@ final class ImapUsers {
 
     static final int ENVELOPES = 1_000;
 
+    /** Three times the real mail of today, so that each command has all kinds. */
+    private static final int SYNCED = 500;
+
     /** A prime: steps of this length visit each message once, and no neighbours in a row. */
     private static final int STRIDE = 613;
 
@@ -130,6 +133,21 @@ final class ImapUsers {
                             1);
                 };
         return new Work(CLIENTS, download).closing(closers(sessions));
+    }
+
+    /** One device downloads the accounts in turn, a part with each command. */
+    Work syncs(List<String> accounts, int messages) {
+        List<ImapClient> sessions = accounts.stream().map(this::select).toList();
+        int parts = messages / SYNCED;
+        Work.Unit sync =
+                (_, number) -> {
+                    int first = 1 + number % parts * SYNCED;
+                    String command =
+                            "FETCH %s:%s (UID FLAGS BODY.PEEK[])"
+                                    .formatted(first, first + SYNCED - 1);
+                    fetch(sessions.get(number / parts % sessions.size()), command, SYNCED);
+                };
+        return new Work(1, sync).ofItems(SYNCED).closing(closers(sessions));
     }
 
     /** Each request begins at another message, as a front end caches one that is repeated. */

@@ -15,6 +15,7 @@ final class JamesSubject implements Subject {
     private static final String READER = "reader";
 
     private final Ring ring;
+    private final boolean hasProxy;
     private final CqlProxy proxy;
     private final Statements statements;
     private final James james;
@@ -23,14 +24,15 @@ final class JamesSubject implements Subject {
 
     JamesSubject(Bench bench, Path home, Path directory) throws IOException, InterruptedException {
         ring = bench.ring();
+        hasProxy = bench.options().hasProxy();
         proxy = CqlProxy.before(ring.first().contactPoint());
         statements = new Statements(proxy);
         james = new James(home, Files.createDirectories(directory));
         List<String> accounts = new ArrayList<>(ImapUsers.ACTIVE);
         accounts.add(READER);
         InetSocketAddress address =
-                james.startBehind(
-                        proxy,
+                james.startWithTls(
+                        hasProxy ? proxy.address() : ring.first().contactPoint(),
                         ring.first().datacenter(),
                         bench.certificate(),
                         accounts,
@@ -51,7 +53,7 @@ final class JamesSubject implements Subject {
 
     @Override
     public Figures counts() {
-        return statements.soFar();
+        return hasProxy ? statements.soFar() : Figures.NONE;
     }
 
     @Override
@@ -74,7 +76,9 @@ final class JamesSubject implements Subject {
                     COLD_POLL,
                     COLD_DELIVERY,
                     OLD_ENVELOPES,
+                    SYNC,
                     SEARCH,
+                    INDEXING,
                     FIRST_POLL,
                     LATE_POLL ->
                     throw new IllegalArgumentException("James has no row " + row.text());

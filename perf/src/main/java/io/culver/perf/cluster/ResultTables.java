@@ -19,7 +19,8 @@ final class ResultTables {
                     Figures.CASSANDRA,
                     Figures.ALL,
                     Figures.LEAST,
-                    Figures.MOST);
+                    Figures.MOST,
+                    Figures.ELAPSED);
     private static final List<String> COUNTS =
             List.of(
                     Figures.READS,

@@ -107,11 +107,13 @@ final class Rounds implements AutoCloseable {
         Figures before = it.subject.counts().plus(ring.written());
         Stopwatch watch = stopwatch(it);
         int units;
+        long begin = System.nanoTime();
         try {
             units = it.work.round(length);
         } catch (IOException e) {
             throw new IOException(it.subject.name() + ": " + e.getMessage(), e);
         }
+        double elapsed = (System.nanoTime() - begin) / 1e6;
         Thread.sleep(AFTERMATH);
         Figures times = watch.read().beyond(Figures.median(it.idleCores));
         return it.subject
@@ -119,7 +121,8 @@ final class Rounds implements AutoCloseable {
                 .plus(ring.written())
                 .minus(before)
                 .plus(times)
-                .times(1.0 / units);
+                .plus(Figures.ELAPSED, elapsed)
+                .times(1.0 / units / it.work.items());
     }
 
     private Stopwatch stopwatch(Entrant it) {

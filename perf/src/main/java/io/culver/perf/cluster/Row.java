@@ -12,6 +12,7 @@ enum Row {
     STORE("STORE \\Seen"),
     POLL("poll, loaded"),
     FETCH("whole FETCH, not cached"),
+    SYNC("a message of a sync"),
     ENVELOPES("1,000 envelopes, not cached"),
     OLD_ENVELOPES("1,000 envelopes of mail in the bucket"),
     APPEND("APPEND"),
@@ -19,6 +20,7 @@ enum Row {
     COLD_POLL("poll, 10,240 messages not loaded"),
     COLD_DELIVERY("delivery, not loaded"),
     SEARCH("SEARCH TEXT"),
+    INDEXING("indexing a message"),
     FIRST_POLL("poll, first login"),
     LATE_POLL("poll, 15 minutes after the last");
 

@@ -20,6 +20,7 @@ final class Work implements AutoCloseable {
     private int inRound = Integer.MAX_VALUE;
     private int supply = Integer.MAX_VALUE;
     private Step before = () -> {};
+    private int items = 1;
     private List<Closeable> connections = List.of();
 
     interface Unit {
@@ -51,6 +52,16 @@ final class Work implements AutoCloseable {
     Work limitedTo(int units) {
         supply = units;
         return this;
+    }
+
+    /** For units whose costs are shown for each of their items. */
+    Work ofItems(int count) {
+        items = count;
+        return this;
+    }
+
+    int items() {
+        return items;
     }
 
     /** Adds a step before each round that is not measured. */

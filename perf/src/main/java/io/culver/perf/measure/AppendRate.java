@@ -15,14 +15,22 @@ public final class AppendRate implements Measure {
     private static final String MAILBOX = "PerfAppend";
 
     private final Load load;
+    private final Transport transport;
     private final List<byte[]> messages;
     private final Quantity rate;
     private final Quantity latency;
 
     public AppendRate(int clients, Sizes sizes, List<byte[]> messages) {
+        this(clients, sizes, messages, Transport.PLAIN);
+    }
+
+    public AppendRate(int clients, Sizes sizes, List<byte[]> messages, Transport transport) {
+        this.transport = transport;
         this.load = sizes.load(clients);
         this.messages = List.copyOf(messages);
-        String who = clients == 1 ? ", one after the other" : " by " + clients + " clients";
+        String who =
+                transport.name(
+                        clients == 1 ? ", one after the other" : " by " + clients + " clients");
         this.rate =
                 Quantity.of("APPEND" + who, Unit.MESSAGES_PER_SECOND).withTarget(timesBest(1.5));
         this.latency = Quantity.of("Each APPEND" + who, Unit.MILLISECONDS);
@@ -30,7 +38,7 @@ public final class AppendRate implements Measure {
 
     @Override
     public String name() {
-        return "APPEND by " + load.clients();
+        return transport.name("APPEND by " + load.clients());
     }
 
     @Override
@@ -38,7 +46,11 @@ public final class AppendRate implements Measure {
         try (ImapClient client = server.login()) {
             TemporaryMailbox.create(client, MAILBOX);
             Load.Outcome outcome =
-                    load.run(server, report, rate, number -> new Appender(server.login(), number));
+                    load.run(
+                            server,
+                            report,
+                            rate,
+                            number -> new Appender(transport.login(server), number));
             report.add(server.name(), latency, Samples.of(outcome.all()));
             TemporaryMailbox.delete(client, MAILBOX);
         }

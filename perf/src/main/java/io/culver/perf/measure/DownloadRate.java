@@ -14,31 +14,41 @@ import java.util.random.RandomGenerator;
 public final class DownloadRate implements Measure {
     private static final int CLIENTS = 20;
 
-    private static final Quantity RATE =
-            Quantity.of(
-                            "FETCH of whole messages by " + CLIENTS + " clients",
-                            Unit.MESSAGES_PER_SECOND)
-                    .withTarget(timesBest(1.5));
-    private static final Quantity LATENCY =
-            Quantity.of("Each of these FETCHes, until its response", Unit.MILLISECONDS);
-
     private final Sizes sizes;
+    private final Transport transport;
+    private final Quantity rate;
+    private final Quantity latency;
 
     public DownloadRate(Sizes sizes) {
+        this(sizes, Transport.PLAIN);
+    }
+
+    public DownloadRate(Sizes sizes, Transport transport) {
         this.sizes = sizes;
+        this.transport = transport;
+        String name = transport.name("FETCH of whole messages by " + CLIENTS + " clients");
+        rate = Quantity.of(name, Unit.MESSAGES_PER_SECOND).withTarget(timesBest(1.5));
+        latency =
+                Quantity.of(
+                        transport.name("Each of these FETCHes, until its response"),
+                        Unit.MILLISECONDS);
     }
 
     @Override
     public String name() {
-        return RATE.name();
+        return rate.name();
     }
 
     @Override
     public void run(MailServer server, Report report) throws InterruptedException {
         Load.Outcome outcome =
                 sizes.load(CLIENTS)
-                        .run(server, report, RATE, number -> new Reader(server.login(), number));
-        report.add(server.name(), LATENCY, Samples.of(outcome.all()));
+                        .run(
+                                server,
+                                report,
+                                rate,
+                                number -> new Reader(transport.login(server), number));
+        report.add(server.name(), latency, Samples.of(outcome.all()));
     }
 
     private final class Reader implements Load.Client {

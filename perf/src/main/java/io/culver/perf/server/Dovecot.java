@@ -62,6 +62,14 @@ public final class Dovecot implements MailServer {
             date.sent hdr.date hdr.from hdr.to hdr.cc hdr.subject hdr.message-id hdr.references
             """;
 
+    private static final String COMPRESSION =
+            """
+            mail_plugins = $mail_plugins zlib
+            plugin {
+              zlib_save = zstd
+            }
+            """;
+
     /** One process holds all connections that are in IDLE. */
     private static final String HIBERNATION =
             """
@@ -89,6 +97,7 @@ public final class Dovecot implements MailServer {
     /** What Dovecot does with new mail and idle clients. */
     public enum Kind {
         PLAIN("Dovecot", ""),
+        COMPRESSING("Dovecot with zstd", COMPRESSION),
         HIBERNATING("Dovecot with hibernation", HIBERNATION),
         INDEXED("Dovecot with Xapian", FULL_TEXT_SEARCH),
         PREPARING("Dovecot that prepares", PREPARATION);

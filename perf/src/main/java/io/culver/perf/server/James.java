@@ -87,8 +87,8 @@ public final class James implements MailServer {
      * @param accounts their password is that of {@link TestAccount}
      * @return the address for clients
      */
-    public InetSocketAddress startBehind(
-            CqlProxy proxy,
+    public InetSocketAddress startWithTls(
+            InetSocketAddress cassandra,
             String datacenter,
             Certificate certificate,
             List<String> accounts,
@@ -99,7 +99,7 @@ public final class James implements MailServer {
                         .formatted(certificate.key(), certificate.chain()));
         // The proxy reads only this version.
         String protocol = " -Ddatastax-java-driver.advanced.protocol.version=V4";
-        launch(command(proxy.address(), datacenter, accounts), javaOptions + protocol);
+        launch(command(cassandra, datacenter, accounts), javaOptions + protocol);
         return plain;
     }
 

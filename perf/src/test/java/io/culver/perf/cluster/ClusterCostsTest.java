@@ -122,6 +122,7 @@ class ClusterCostsTest {
                         "--james --replicas 3",
                         "--chunk-length 16,48",
                         "--minutes 0",
+                        "--delay 2 --no-proxy",
                         "--mail",
                         "--checkout no-such-folder")) {
             List<String> words = List.of(line.split(" ", -1));
