@@ -11,4 +11,10 @@ public record Span(long offset, long length) {
     public long end() {
         return offset + length;
     }
+
+    /** The range that begins {@code skipped} octets into this one, cut at its end. */
+    public Span slice(long skipped, long most) {
+        long start = Math.min(skipped, length);
+        return new Span(offset + start, Math.min(most, length - start));
+    }
 }

@@ -3,6 +3,7 @@ package io.culver.imap.grpc;
 import io.culver.imap.store.Account;
 import io.culver.imap.store.AfterStore;
 import io.culver.imap.store.AppendSession;
+import io.culver.imap.store.EarlyContents;
 import io.culver.imap.store.OpenMailbox;
 import io.culver.model.ContentRange;
 import io.culver.model.CopyResult;
@@ -226,11 +227,8 @@ final class GrpcMailbox implements OpenMailbox {
 
     @Override
     public void rowsToRead(
-            ModSeq since,
-            UidSet uids,
-            BiConsumer<EmailId, byte[]> small,
-            Consumer<MessageRows> chunk) {
-        reads().rowsToRead(since, seen, uids, small, chunk);
+            ModSeq since, UidSet uids, EarlyContents early, Consumer<MessageRows> chunk) {
+        reads().rowsToRead(since, seen, uids, early, chunk);
     }
 
     @Override

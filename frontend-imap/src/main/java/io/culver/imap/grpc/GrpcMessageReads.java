@@ -3,6 +3,7 @@ package io.culver.imap.grpc;
 import com.google.protobuf.ByteString;
 import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
+import io.culver.imap.store.EarlyContents;
 import io.culver.imap.store.OpenMailbox;
 import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
@@ -23,6 +24,7 @@ import io.culver.proto.MetaCodec;
 import io.culver.proto.MetaPartCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.OctetsCodec;
+import io.culver.proto.StructureCodec;
 import io.culver.proto.UidSetCodec;
 import io.culver.proto.UidlsCodec;
 import io.culver.proto.client.CallLimits;
@@ -75,17 +77,39 @@ final class GrpcMessageReads {
 
     /** The rows that changed after {@code since}, from a state that includes {@code atLeast}. */
     void rows(ModSeq since, ModSeq atLeast, UidSet uids, Consumer<MessageRows> chunk) {
-        fetch(FetchRequest.newBuilder(), since, atLeast, uids, (_, _) -> {}, chunk);
+        fetch(FetchRequest.newBuilder(), since, atLeast, uids, _ -> {}, chunk);
     }
 
-    /** As {@link #rows}, and passes the contents of small messages to {@code small}. */
+    /** As {@link #rows}, and passes small contents to {@code early}. */
     void rowsToRead(
             ModSeq since,
             ModSeq atLeast,
             UidSet uids,
-            BiConsumer<EmailId, byte[]> small,
+            EarlyContents early,
             Consumer<MessageRows> chunk) {
-        fetch(FetchRequest.newBuilder().setContents(true), since, atLeast, uids, small, chunk);
+        var request = FetchRequest.newBuilder().setContents(true).setTakesChunks(true);
+        early.excerpt()
+                .filter(_ -> uids.size() == 1)
+                .ifPresent(it ->
+                        request.getExcerptBuilder()
+                                .addAllPart(it.part())
+                                .setSpan(StructureCodec.encode(it.span())));
+        fetch(request, since, atLeast, uids, response -> pass(response, early), chunk);
+    }
+
+    private void pass(FetchResponse response, EarlyContents early) {
+        for (FetchResponse.Content it : response.getContentsList()) {
+            early.octets(
+                    view.toShown(NumberCodec.emailId(it.getEmailId())),
+                    it.getOffset(),
+                    OctetsCodec.decode(it.getOctets(), it.getChunk()));
+        }
+        if (response.hasDescription()) {
+            DescribeResponse.Description it = response.getDescription();
+            early.structure(
+                    view.toShown(NumberCodec.emailId(it.getEmailId())),
+                    MetaCodec.decodeParts(it.getMeta()));
+        }
     }
 
     private void fetch(
@@ -93,7 +117,7 @@ final class GrpcMessageReads {
             ModSeq since,
             ModSeq atLeast,
             UidSet uids,
-            BiConsumer<EmailId, byte[]> small,
+            Consumer<FetchResponse> beforeRows,
             Consumer<MessageRows> chunk) {
         request.setAccountId(accountId)
                 .setMailboxId(mailbox.value())
@@ -108,11 +132,7 @@ final class GrpcMessageReads {
                 },
                 response -> {
                     onSeen.accept(NumberCodec.modSeq(response.getAt()));
-                    for (FetchResponse.Content it : response.getContentsList()) {
-                        small.accept(
-                                view.toShown(NumberCodec.emailId(it.getEmailId())),
-                                OctetsCodec.decode(it.getOctets()).shared());
-                    }
+                    beforeRows.accept(response);
                     MessageRows rows = view.show(decode(response));
                     if (!rows.isEmpty()) {
                         chunk.accept(rows);

@@ -71,7 +71,10 @@ final class UnreadRanges {
         first = current;
         cut = -1;
         ReadRequest.Builder request =
-                ReadRequest.newBuilder().setAccountId(account).setMailboxId(mailbox.value());
+                ReadRequest.newBuilder()
+                        .setAccountId(account)
+                        .setMailboxId(mailbox.value())
+                        .setTakesChunks(true);
         long room = FrontendLimits.READ_PIECE;
         for (int i = first; i < ranges.size() && cut < 0; i++) {
             Span span = ranges.get(i).span();
@@ -98,11 +101,12 @@ final class UnreadRanges {
     void accept(ReadResponse response, OpenMailbox.Pieces pieces) {
         for (ReadResponse.Piece piece : response.getPiecesList()) {
             int index = first + piece.getIndex();
+            byte[] octets = OctetsCodec.decode(piece.getOctets(), piece.getChunk());
             // A message that ends before the cut ends its range, too.
-            boolean isAtCut = index == cut && received + piece.getOctets().size() == cutAt;
+            boolean isAtCut = index == cut && received + octets.length == cutAt;
             boolean isLast = piece.getLast() && !isAtCut;
-            pieces.accept(index, OctetsCodec.decode(piece.getOctets()).shared(), isLast);
-            received = isLast ? 0 : received + piece.getOctets().size();
+            pieces.accept(index, octets, isLast);
+            received = isLast ? 0 : received + octets.length;
             current = isLast ? index + 1 : index;
         }
     }

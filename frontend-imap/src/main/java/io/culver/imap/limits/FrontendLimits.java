@@ -195,6 +195,9 @@ public final class FrontendLimits {
     /** The octets of one message that FETCH buffers; larger ranges are streamed in pieces. */
     public static final int BUFFERED_MESSAGE = 256 * 1024;
 
+    /** The same for a fast client's download of several messages, within {@code TransferMemory}. */
+    public static final int LEASED_MESSAGE = 2 * 1024 * 1024;
+
     /** Accounts of others with mailboxes that NOTIFY watches for one session. */
     public static final int NOTIFY_ACCOUNTS = 100;
 

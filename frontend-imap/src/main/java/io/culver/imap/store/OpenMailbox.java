@@ -89,13 +89,9 @@ public interface OpenMailbox {
     /**
      * As {@link #rowsChangedSince}, for a caller that will {@link #read} the messages.
      *
-     * @param small receives whole messages before their rows, if these are small, but not always
+     * @param early receives small contents before their rows
      */
-    void rowsToRead(
-            ModSeq since,
-            UidSet uids,
-            BiConsumer<EmailId, byte[]> small,
-            Consumer<MessageRows> chunk);
+    void rowsToRead(ModSeq since, UidSet uids, EarlyContents early, Consumer<MessageRows> chunk);
 
     /** Reads these parts of the contents' metadata, in order. Deleted contents are left out. */
     void describe(List<EmailId> emails, Set<MetaPart> parts, BiConsumer<EmailId, PartialMeta> each);

@@ -7,6 +7,7 @@ import io.culver.imap.host.CulverHost;
 import io.culver.imap.host.ReceivedCalls;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.store.AtOnce;
+import io.culver.testkit.AttachedFile;
 import io.culver.testkit.imap.ImapClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,23 +109,53 @@ class CallsForItemsTest {
         assertEquals(List.of("Fetch", "Store"), calls(user, "UID FETCH 2 BODY[]"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[]<0.65536>",
+                "[]<100000.65536>",
+                "[]<1300000.999999>",
+                "[]<9000000.1>",
+                "[1]",
+                "[2]<131000.131072>",
+                "[3]<0.9>"
+            })
+    void aPartialFetchTakesOneCall(String section) {
+        ImapClient user = userWith(1);
+        user.append("INBOX", AttachedFile.of(1_000_000)).orThrow();
+        String fetch = "UID FETCH 2 BODY.PEEK" + section;
+
+        assertEquals(List.of("Fetch"), calls(user, fetch));
+        List<String> lines = lines(user, fetch);
+        CALLS.actAsEarlierVersion(true);
+        assertEquals(lines(user, fetch), lines);
+    }
+
+    @Test
+    void largeMessagesShareTheCallOfTheOthers() {
+        ImapClient user = userWith(1);
+        for (int size : List.of(300_000, 1_000, 1_000_000, 400_000)) {
+            user.append("INBOX", AttachedFile.of(size)).orThrow();
+        }
+
+        assertEquals(List.of("Fetch", "Read"), calls(user, "FETCH 1:* BODY.PEEK[]"));
+    }
+
     @Test
     void anEarlierNodeGivesTheSameStatuses() {
         int folders = FrontendLimits.STATUSES + 1;
         ImapClient user = userWith(1);
         IntStream.range(1, folders).forEach(it -> user.command("CREATE F" + it).orThrow());
-        List<String> lines = listed(user);
+        List<String> lines = lines(user, LIST_STATUS);
         // With INBOX and Team, but not Board.
         assertEquals(folders + 2, lines.stream().filter(it -> it.startsWith("* STATUS")).count());
 
         CALLS.actAsEarlierVersion(true);
-        assertEquals(lines, listed(user));
+        assertEquals(lines, lines(user, LIST_STATUS));
     }
 
-    private static List<String> listed(ImapClient user) {
-        return user.command(LIST_STATUS).orThrow().untagged().stream()
-                .map(it -> it.text())
-                .toList();
+    private static List<String> lines(ImapClient user, String command) {
+        return user.command(command).orThrow().untagged().stream().map(it -> it.text()).toList();
     }
 
     @Test

@@ -2,7 +2,9 @@ package io.culver.imap.host;
 
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.ExpungeRequest;
+import io.culver.proto.mailbox.v1.FetchRequest;
 import io.culver.proto.mailbox.v1.LogInRequest;
+import io.culver.proto.mailbox.v1.ReadRequest;
 import io.culver.proto.mailbox.v1.StatusRequest;
 import io.culver.proto.mailbox.v1.StoreRequest;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -59,6 +61,8 @@ public final class ReceivedCalls implements ServerInterceptor {
             case ExpungeRequest it -> it.toBuilder().clearCatchUp().build();
             case AppendRequest it when it.hasStart() ->
                     it.toBuilder().setStart(it.getStart().toBuilder().clearCatchUp()).build();
+            case FetchRequest it -> it.toBuilder().clearTakesChunks().clearExcerpt().build();
+            case ReadRequest it -> it.toBuilder().clearTakesChunks().build();
             case StatusRequest it -> it.toBuilder().clearNames().build();
             case LogInRequest it -> it.toBuilder().clearNameForm().build();
             default -> request;

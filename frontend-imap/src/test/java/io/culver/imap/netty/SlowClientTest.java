@@ -2,6 +2,7 @@ package io.culver.imap.netty;
 
 import static io.culver.testkit.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,7 +10,10 @@ import io.culver.imap.admission.AdmissionConfig;
 import io.culver.imap.host.CulverHost;
 import io.culver.imap.host.RawTls;
 import io.culver.imap.host.ScratchCertificate;
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.Timeouts;
+import io.culver.model.share.TransferMemory;
+import io.culver.testkit.AttachedFile;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.imap.RunningIdle;
@@ -18,8 +22,10 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -219,6 +225,27 @@ class SlowClientTest {
                 LockSupport.parkNanos(i < 200 ? TICK.toNanos() : 0);
             }
             assertEquals(0, host.hits("stall"));
+        }
+    }
+
+    /** It stops reading amid a large message that was read with others, and so loses its lease. */
+    @Test
+    void aSlowReaderHoldsNoLargeMessageAndStillGetsAll() {
+        try (CulverHost host = host(stallsAfter(LONG));
+                ImapClient client = loggedIn(host)) {
+            List<byte[]> mail =
+                    IntStream.range(0, 40)
+                            .mapToObj(it -> AttachedFile.of(it % 3 == 0 ? 1_000 : 1_200_000 + it))
+                            .toList();
+            mail.forEach(it -> client.append("INBOX", it).orThrow());
+            client.command("SELECT INBOX").orThrow();
+
+            client.sendLine("a FETCH 1:* BODY.PEEK[]");
+            assertArrayEquals(mail.getFirst(), client.read().literal());
+            eventually(() -> TransferMemory.OF_THIS_PROCESS.used() == FrontendLimits.SLOW_DOWNLOAD);
+
+            mail.stream().skip(1).forEach(it -> assertArrayEquals(it, client.read().literal()));
+            assertTrue(client.read().startsWith("a OK"));
         }
     }
 

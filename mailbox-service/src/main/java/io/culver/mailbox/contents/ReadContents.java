@@ -5,6 +5,7 @@ import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.ingest.Beginnings;
 import io.culver.mailbox.ingest.BlobReader;
+import io.culver.mailbox.ingest.IntactChunk;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.MetaPage;
@@ -27,6 +28,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /** Reads octets of message contents, fetching the next ones while the previous ones are sent. */
@@ -37,6 +40,7 @@ public final class ReadContents {
     private final Store store;
     private final ExecutorService threads;
     private final DamagedContents damages;
+    private final Semaphore roomAhead = new Semaphore(MailboxLimits.NODE_READ_AHEAD_OCTETS);
 
     /**
      * Reads from this store.
@@ -59,6 +63,11 @@ public final class ReadContents {
          * @param isLast whether it is the last piece of that range
          */
         void accept(int index, Octets piece, boolean isLast);
+
+        /** Receives a piece that is a whole chunk. */
+        default void acceptWhole(int index, IntactChunk chunk, boolean isLast) {
+            accept(index, chunk.plain(), isLast);
+        }
     }
 
     /**
@@ -66,16 +75,44 @@ public final class ReadContents {
      * deleted; {@code CORRUPTION} if one is damaged; {@code LIMIT} for too many ranges.
      */
     public void read(AccountId account, List<ContentRange> ranges, Sink out) {
+        requireFew(ranges);
+        new Reading(account, ranges, 0, new AtomicInteger(FIRST_BATCH)).readAll(out);
+    }
+
+    /** The same for a download. It reads further ahead, as far as the node has room. */
+    public void readAhead(AccountId account, List<ContentRange> ranges, Sink out) {
+        requireFew(ranges);
+        var atOnce = new AtomicInteger(FIRST_BATCH);
+        SegmentsAhead.Reader reader =
+                (from, to, sink) ->
+                        new Reading(account, ranges.subList(from, to), from, atOnce).readAll(sink);
+        new SegmentsAhead(ranges, reader, threads, roomAhead).sendAll(out);
+    }
+
+    /** The octets that downloads may still read ahead. */
+    int roomAhead() {
+        return roomAhead.availablePermits();
+    }
+
+    private static void requireFew(List<ContentRange> ranges) {
         if (ranges.size() > MailboxLimits.READ_RANGES) {
             throw MailboxLimit.READ_STRETCHES.refusal();
         }
-        var reading = new Reading(account, ranges);
-        for (int i = 0; i < ranges.size(); i++) {
-            reading.read(i, out);
+    }
+
+    private record OfRange(int index, Sink out) implements BlobReader.Sink {
+        @Override
+        public void accept(Octets piece, boolean isLast) {
+            out.accept(index, piece, isLast);
+        }
+
+        @Override
+        public void acceptWhole(IntactChunk chunk, boolean isLast) {
+            out.acceptWhole(index, chunk, isLast);
         }
     }
 
-    /** The state of one call. */
+    /** The state of one call, or of a segment of it. */
     private final class Reading {
         private final AccountId account;
         private final List<ContentRange> ranges;
@@ -89,7 +126,10 @@ public final class ReadContents {
         private final Map<EmailId, Blob> known = new HashMap<>();
 
         /** Contents whose first chunks are fetched at once: few if they turn out to be large. */
-        private int atOnce = FIRST_BATCH;
+        private final AtomicInteger atOnce;
+
+        /** The index that the sink knows the first range by. */
+        private final int firstIndex;
 
         /** The first chunks that are in use. */
         private Beginnings beginnings = Beginnings.NONE;
@@ -100,7 +140,13 @@ public final class ReadContents {
         /** The content that was read last, of which there may be more ranges. */
         private Optional<Located> last = Optional.empty();
 
-        Reading(AccountId account, List<ContentRange> ranges) {
+        Reading(
+                AccountId account,
+                List<ContentRange> ranges,
+                int firstIndex,
+                AtomicInteger atOnce) {
+            this.firstIndex = firstIndex;
+            this.atOnce = atOnce;
             this.account = account;
             this.ranges = ranges;
             reader = new BlobReader(store.blobs(), account);
@@ -121,14 +167,20 @@ public final class ReadContents {
          */
         private record Ahead(int first, int size, Future<Beginnings> read) {}
 
-        void read(int index, Sink out) {
+        void readAll(Sink out) {
+            for (int i = 0; i < ranges.size(); i++) {
+                read(i, out);
+            }
+        }
+
+        private void read(int index, Sink out) {
             damages.watch(account, ranges.get(index).email(), () -> send(index, out));
         }
 
         private void send(int index, Sink out) {
             ContentRange range = ranges.get(index);
             Blob blob = blob(index);
-            BlobReader.Sink sink = (piece, isLast) -> out.accept(index, piece, isLast);
+            var sink = new OfRange(firstIndex + index, out);
             if (chunks.contains(range.email())) {
                 reader.read(blob, range.span(), it -> chunks.take(index, it, chunksAtOnce()), sink);
             } else {
@@ -191,7 +243,8 @@ public final class ReadContents {
                 beginnings = fetch(next, MailboxLimits.BEGINNINGS_OCTETS);
             }
             int kept = beginnings.covered();
-            atOnce = kept < requested ? kept : Math.min(2 * atOnce, MailboxLimits.BEGINNINGS);
+            atOnce.set(
+                    kept < requested ? kept : Math.min(2 * atOnce.get(), MailboxLimits.BEGINNINGS));
             reader.use(beginnings);
             ahead = fetchAhead(index);
         }
@@ -232,7 +285,7 @@ public final class ReadContents {
                     octets += Math.min(end, MailboxLimits.CHUNK_OCTETS);
                     next.put(email, new Blob(ContentBlob.of(account, email), new DataSize(end)));
                 }
-                if (next.size() == atOnce || octets >= octetsMax) {
+                if (next.size() >= atOnce.get() || octets >= octetsMax) {
                     break;
                 }
             }

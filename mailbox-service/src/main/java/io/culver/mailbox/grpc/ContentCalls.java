@@ -9,25 +9,18 @@ import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.MessageRows;
 import io.culver.model.MetaPart;
-import io.culver.model.Octets;
-import io.culver.model.Span;
 import io.culver.proto.IdCodec;
 import io.culver.proto.MetaPartCodec;
 import io.culver.proto.NumberCodec;
-import io.culver.proto.OctetsCodec;
 import io.culver.proto.StructureCodec;
 import io.culver.proto.mailbox.v1.DescribeRequest;
 import io.culver.proto.mailbox.v1.DescribeResponse;
 import io.culver.proto.mailbox.v1.DescribeResponse.Description;
-import io.culver.proto.mailbox.v1.FetchResponse;
 import io.culver.proto.mailbox.v1.ReadRequest;
 import io.culver.proto.mailbox.v1.ReadResponse;
 import io.culver.proto.mailbox.v1.ReadResponse.Piece;
 import io.grpc.stub.StreamObserver;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -104,7 +97,10 @@ final class ContentCalls {
                         access.readable(request.getAccountId(), request.getMailboxId(), emails))) {
             throw new MailException(MailError.NO_SUCH_MESSAGE, "The message no longer exists");
         }
-        streaming.answer(responses, areShort(ranges), out -> read(account, ranges, out));
+        streaming.answer(
+                responses,
+                areShort(ranges),
+                out -> read(account, ranges, request.getTakesChunks(), out));
     }
 
     private static boolean areShort(List<ContentRange> ranges) {
@@ -118,63 +114,24 @@ final class ContentCalls {
         return true;
     }
 
-    private void read(AccountId account, List<ContentRange> ranges, Consumer<ReadResponse> out) {
+    private void read(
+            AccountId account,
+            List<ContentRange> ranges,
+            boolean takesChunks,
+            Consumer<ReadResponse> out) {
         var batches =
                 new ResponseBatches<Piece>(
                         MailboxLimits.CHUNK_OCTETS,
                         batch -> out.accept(ReadResponse.newBuilder().addAllPieces(batch).build()));
         try {
-            read.read(
-                    account,
-                    ranges,
-                    (index, piece, isLast) -> batches.add(encode(index, piece, isLast)));
+            read.readAhead(account, ranges, new EncodedPieces(takesChunks, batches::add));
         } finally {
             batches.flush(); // what precedes an unreadable range is sent
         }
     }
 
-    /**
-     * The messages of these rows, if all together are small. Empty if one cannot be read: the
-     * caller learns the reason when it requests them.
-     */
-    List<FetchResponse.Content> small(AccountId account, MessageRows rows) {
-        if (Arrays.stream(rows.sizes()).sum() > MailboxLimits.CONTENTS_WITH_ROWS) {
-            return List.of();
-        }
-        List<ContentRange> ranges = new ArrayList<>(rows.size());
-        for (int row = 0; row < rows.size(); row++) {
-            var whole = new Span(0, rows.sizes()[row]);
-            ranges.add(new ContentRange(new EmailId(rows.emails()[row]), whole));
-        }
-        List<FetchResponse.Content> found = new ArrayList<>(ranges.size());
-        try {
-            read.read(
-                    account,
-                    ranges,
-                    (index, octets, _) -> found.add(encode(ranges.get(index).email(), octets)));
-        } catch (MailException _) {
-            return List.of();
-        }
-        return found;
-    }
-
-    private static FetchResponse.Content encode(EmailId email, Octets octets) {
-        return FetchResponse.Content.newBuilder()
-                .setEmailId(email.value())
-                .setOctets(OctetsCodec.encode(octets))
-                .build();
-    }
-
     private static ContentRange decode(ReadRequest.Stretch range) {
         return new ContentRange(
                 NumberCodec.emailId(range.getEmailId()), StructureCodec.decode(range.getSpan()));
-    }
-
-    private static Piece encode(int index, Octets piece, boolean isLast) {
-        return Piece.newBuilder()
-                .setIndex(index)
-                .setOctets(OctetsCodec.encode(piece))
-                .setLast(isLast)
-                .build();
     }
 }

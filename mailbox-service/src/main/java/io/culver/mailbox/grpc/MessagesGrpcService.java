@@ -68,6 +68,7 @@ public final class MessagesGrpcService extends MessagesGrpc.MessagesImplBase {
     private final ActiveFilter filter;
     private final FetchRows fetch;
     private final ContentCalls contents;
+    private final ContentsWithRows withRows;
     private final SearchCalls searches;
     private final Streaming streaming;
 
@@ -88,6 +89,7 @@ public final class MessagesGrpcService extends MessagesGrpc.MessagesImplBase {
         this.filter = useCases.filter;
         this.fetch = useCases.fetch;
         this.contents = new ContentCalls(access, useCases.describe, useCases.read, streaming);
+        withRows = new ContentsWithRows(useCases.describe, useCases.read);
         this.searches = new SearchCalls(access, useCases.search, useCases.order, streaming);
         this.streaming = streaming;
     }
@@ -134,7 +136,7 @@ public final class MessagesGrpcService extends MessagesGrpc.MessagesImplBase {
     private FetchResponse encode(AccountId account, FetchRows.Rows batch, FetchRequest request) {
         var response = FetchResponse.newBuilder().setAt(batch.at().value());
         if (request.getContents()) {
-            response.addAllContents(contents.small(account, batch.rows()));
+            withRows.add(account, batch.rows(), request, response);
         }
         return (request.getColumns()
                         ? response.setColumns(ColumnCodec.encode(batch.rows()))

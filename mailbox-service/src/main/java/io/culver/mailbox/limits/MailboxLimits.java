@@ -1,6 +1,7 @@
 package io.culver.mailbox.limits;
 
 import io.culver.model.DataSize;
+import io.culver.model.HeapShare;
 import io.culver.proto.chunk.ChunkCodec;
 import java.time.Duration;
 
@@ -67,6 +68,15 @@ public final class MailboxLimits {
 
     /** Chunks of large messages that a call reads at once: as many octets as such a batch. */
     public static final int CHUNKS_AT_ONCE = BEGINNINGS_OCTETS / CHUNK_OCTETS;
+
+    /** What a download reads ahead: enough for 200 MB a second with 2 ms on each link. */
+    public static final int READ_AHEAD_OCTETS = 4 * 1024 * 1024;
+
+    /** The same for all downloads of a node together. */
+    public static final int NODE_READ_AHEAD_OCTETS = HeapShare.OF_THIS_PROCESS.entries(3, 1);
+
+    /** The largest range that is read ahead whole. */
+    public static final int SEGMENT_OCTETS = READ_AHEAD_OCTETS / 2;
 
     /** Large messages whose sizes a call looks up at once. */
     public static final int SIZES_AT_ONCE = 16;

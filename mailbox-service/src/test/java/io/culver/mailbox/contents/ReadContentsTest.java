@@ -1,5 +1,6 @@
 package io.culver.mailbox.contents;
 
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -28,6 +29,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -36,8 +38,10 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -84,7 +88,7 @@ class ReadContentsTest {
         List<byte[]> all = new ArrayList<>();
         var current = new ByteArrayOutputStream();
         new ReadContents(store, threads, new DamagedContents(new SimpleMeterRegistry()))
-                .read(
+                .readAhead(
                         account,
                         ranges,
                         (index, piece, isLast) -> {
@@ -231,6 +235,75 @@ class ReadContentsTest {
                     MailError.NO_SUCH_MESSAGE, assertThrows(MailException.class, read).error());
             assertEquals(size, octets.get());
         }
+    }
+
+    private List<ContentRange> writeMany(int count, int size) {
+        return IntStream.rangeClosed(1, count).mapToObj(it -> write(it, size)).toList();
+    }
+
+    /** No chunk arrives before 3 MiB are requested. The client leaves at the first piece. */
+    @Test
+    void aDownloadReadsFarAheadButNoFurther() {
+        List<ContentRange> ranges = writeMany(100, 2 * MailboxLimits.CHUNK_OCTETS);
+        var reads = new AtomicInteger();
+        var begun = new CountDownLatch(24);
+        Store store =
+                observed(() -> {
+                    reads.incrementAndGet();
+                    begun.countDown();
+                    await(begun);
+                });
+        var contents =
+                new ReadContents(store, threads, new DamagedContents(new SimpleMeterRegistry()));
+        ReadContents.Sink leave =
+                (_, _, _) -> {
+                    throw new CancellationException();
+                };
+
+        assertThrows(CancellationException.class, () -> contents.readAhead(account, ranges, leave));
+
+        int most =
+                MailboxLimits.READ_AHEAD_OCTETS / MailboxLimits.CHUNK_OCTETS
+                        + MailboxLimits.CHUNKS_AT_ONCE;
+        eventually(() -> reads.get() >= most);
+        threads.close();
+        assertEquals(most, reads.get());
+        assertEquals(MailboxLimits.NODE_READ_AHEAD_OCTETS, contents.roomAhead());
+    }
+
+    @Test
+    void aDownloadPassesOnWhatPrecedesAMissingMessage() {
+        List<ContentRange> ranges = writeMany(50, 100_000);
+        memory.blobs().delete(ContentBlob.of(account, ranges.get(33).email()), 1);
+        var contents =
+                new ReadContents(memory, threads, new DamagedContents(new SimpleMeterRegistry()));
+        List<Integer> sent = new ArrayList<>();
+
+        MailException failure =
+                assertThrows(
+                        MailException.class,
+                        () ->
+                                contents.readAhead(
+                                        account, ranges, (index, _, _) -> sent.add(index)));
+
+        assertEquals(MailError.NO_SUCH_MESSAGE, failure.error());
+        assertEquals(IntStream.range(0, 33).boxed().toList(), sent);
+        assertEquals(MailboxLimits.NODE_READ_AHEAD_OCTETS, contents.roomAhead());
+    }
+
+    @Test
+    void withoutRoomADownloadReadsOnItsOwnThread() {
+        List<ContentRange> ranges = writeMany(20, 300_000);
+        List<Thread> readers = new ArrayList<>();
+
+        new SegmentsAhead(
+                        ranges,
+                        (_, _, _) -> readers.add(Thread.currentThread()),
+                        threads,
+                        new Semaphore(0))
+                .sendAll((_, _, _) -> {});
+
+        assertEquals(Collections.nCopies(20, Thread.currentThread()), readers);
     }
 
     /** Ranges that begin anywhere, are empty, repeat, or reach beyond the end. */

@@ -69,7 +69,7 @@ record BinarySection(Section section, Optional<Partial> partial, boolean isSize,
         BodyPart root = message.structure();
         boolean isMultipart =
                 !section.path().isEmpty()
-                        && section.part(root)
+                        && root.part(section.path())
                                 .filter(part -> part instanceof BodyPart.Multipart)
                                 .isPresent();
         return isMultipart ? Optional.empty() : section.locate(root);
@@ -81,7 +81,7 @@ record BinarySection(Section section, Optional<Partial> partial, boolean isSize,
         if (section.path().isEmpty()) {
             return Optional.of(TransferEncoding.IDENTITY);
         }
-        return section.part(root)
+        return root.part(section.path())
                 .map(part -> TransferEncoding.of(part.fields().encoding()))
                 .orElse(Optional.of(TransferEncoding.IDENTITY));
     }

@@ -2,6 +2,7 @@ package io.culver.imap.base.fetch;
 
 import io.culver.imap.protocol.FetchItem;
 import io.culver.imap.protocol.FetchItem.Message;
+import io.culver.imap.store.EarlyContents;
 import io.culver.imap.wire.ResponseWriter;
 import io.culver.mime.HeaderFieldsFilter;
 import io.culver.mime.ListedFields;
@@ -82,6 +83,14 @@ record BodySection(
                 : located(message)
                         .map(found -> Partial.within(partial, found))
                         .filter(requested -> requested.length() > 0);
+    }
+
+    /** What a mailbox node can locate by itself. */
+    Optional<EarlyContents.Excerpt> excerpt() {
+        Span span = Partial.within(partial, new Span(0, Long.MAX_VALUE));
+        return section.kind() == Section.Kind.CONTENT
+                ? Optional.of(new EarlyContents.Excerpt(section.path(), span))
+                : Optional.empty();
     }
 
     /** Empty if the message has no such part. */

@@ -6,6 +6,7 @@ import io.culver.imap.protocol.MailboxView;
 import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.ResponseOptions;
 import io.culver.imap.protocol.State;
+import io.culver.imap.store.EarlyContents;
 import io.culver.imap.store.OpenMailbox;
 import io.culver.imap.wire.ResponseWriter;
 import io.culver.model.EmailId;
@@ -47,6 +48,7 @@ final class FetchResponses {
 
     private final Set<MetaPart> needs = EnumSet.noneOf(MetaPart.class);
     private final OpenMailbox mailbox;
+    private final KeptContents kept;
     private final ReadBatch reads;
     private final MailboxView view;
     private final Responder out;
@@ -77,7 +79,8 @@ final class FetchResponses {
         this.needsOnlyRows = attributes.stream().allMatch(FetchItem.RowAttribute.class::isInstance);
         attributes.forEach(attribute -> needs.addAll(attribute.needs()));
         this.mailbox = selected.mailbox();
-        this.reads = new ReadBatch(mailbox, cache);
+        this.kept = new KeptContents(excerpt(contentAttributes));
+        this.reads = new ReadBatch(mailbox, cache, kept);
         this.view = selected.view();
         this.out = out;
         this.cached =
@@ -93,6 +96,12 @@ final class FetchResponses {
     /** Sends the flags of these messages, which this command marked as seen. */
     void announceSeen(UidSet uids) {
         newlySeen = uids;
+    }
+
+    private static Optional<EarlyContents.Excerpt> excerpt(List<FetchItem.Attribute> reading) {
+        return reading.size() == 1 && reading.getFirst() instanceof BodySection only
+                ? only.excerpt()
+                : Optional.empty();
     }
 
     private static boolean mayRead(FetchItem.Attribute attribute) {
@@ -118,7 +127,7 @@ final class FetchResponses {
     /** Requests the rows of messages. Small messages whose octets are needed come with them. */
     void read(ModSeq since, UidSet uids, Consumer<MessageRows> rows) {
         if (contentAttributes.stream().anyMatch(FetchItem.Attribute::readsOctets)) {
-            mailbox.rowsToRead(since, uids, reads::keep, rows);
+            mailbox.rowsToRead(since, uids, kept, rows);
         } else {
             mailbox.rowsChangedSince(since, uids, rows);
         }
@@ -152,6 +161,15 @@ final class FetchResponses {
     }
 
     private void writeMessages(List<MessageRow> rows) {
+        Optional<PartialMeta> structure =
+                rows.size() == 1 && needs.equals(Set.of(MetaPart.STRUCTURE))
+                        ? kept.structureOf(rows.getFirst().email())
+                        : Optional.empty();
+        if (structure.isPresent()) {
+            write(rows.getFirst(), structure);
+            writeBatch();
+            return;
+        }
         List<EmailId> uncached = new ArrayList<>();
         for (MessageRow row : rows) {
             if (!cached.areCached(row.email())) {
@@ -191,7 +209,7 @@ final class FetchResponses {
             write(message);
             return;
         }
-        if (reads.isKept(row.email())) {
+        if (kept.has(row.email())) {
             writeBatch();
             write(message);
             return;

@@ -34,8 +34,7 @@ record Partial(long offset, long length) {
 
     /** The requested range, cut at the end of the section. */
     Span within(Span section) {
-        long skipped = Math.min(offset, section.length());
-        return new Span(section.offset() + skipped, Math.min(length, section.length() - skipped));
+        return section.slice(offset, length);
     }
 
     static Span within(Optional<Partial> partial, Span section) {

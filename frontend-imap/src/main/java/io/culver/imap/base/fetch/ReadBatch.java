@@ -1,5 +1,6 @@
 package io.culver.imap.base.fetch;
 
+import io.culver.imap.limits.ClientPace;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.protocol.FetchItem;
 import io.culver.imap.store.OpenMailbox;
@@ -12,14 +13,15 @@ import io.culver.model.MailException;
 import io.culver.model.MessageRow;
 import io.culver.model.Span;
 import io.culver.model.email.NearbyReads;
+import io.culver.model.share.TransferMemory;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,13 +45,16 @@ final class ReadBatch {
     /** The octets of the message that is written now, in pieces. */
     private final Map<ContentRange, List<byte[]>> current = new HashMap<>();
 
-    /** Whole messages that came with their rows. */
-    private final Map<EmailId, byte[]> kept = new HashMap<>();
+    private final KeptContents kept;
+
+    /** Present while the batch that is read may have large messages. */
+    private Optional<TransferMemory.Lease> lease = Optional.empty();
 
     /** Null until an item has read outside the batch. */
     private @Nullable Single single;
 
-    ReadBatch(OpenMailbox mailbox, FetchCache cache) {
+    ReadBatch(OpenMailbox mailbox, FetchCache cache, KeptContents kept) {
+        this.kept = kept;
         this.mailbox = mailbox;
         this.cache = cache;
     }
@@ -74,18 +79,26 @@ final class ReadBatch {
             spans = List.copyOf(spans);
         }
 
+        long octets() {
+            return spans.stream().mapToLong(Span::length).sum();
+        }
+
+        boolean isLarge() {
+            return octets() > FrontendLimits.BUFFERED_MESSAGE;
+        }
+
         Stream<ContentRange> ranges() {
             return spans.stream().map(span -> new ContentRange(message.row().email(), span));
         }
     }
 
-    /** Keeps a whole message, which need not be read then. */
-    void keep(EmailId email, byte[] message) {
-        kept.put(email, message);
-    }
+    /** Ends a call whose large messages have lost their lease. */
+    private static final class SlowClient extends RuntimeException {
+        private static final long serialVersionUID = 1;
 
-    boolean isKept(EmailId email) {
-        return kept.containsKey(email);
+        SlowClient() {
+            super(null, null, false, false);
+        }
     }
 
     boolean isEmpty() {
@@ -98,38 +111,69 @@ final class ReadBatch {
      */
     boolean add(FetchedMessage message, List<Span> spans) {
         long size = message.meta().isPresent() ? message.row().size().octets() : 0;
+        var read = new PendingRead(message, spans);
+        // Other items may read a large span in parts, which would not find it.
+        boolean isPlainDownload = spans.size() == 1 && message.meta().isEmpty();
+        long most =
+                isPlainDownload ? FrontendLimits.LEASED_MESSAGE : FrontendLimits.BUFFERED_MESSAGE;
         boolean fits =
                 !spans.isEmpty()
-                        && spans.stream().mapToLong(Span::length).sum()
-                                <= FrontendLimits.BUFFERED_MESSAGE
+                        && read.octets() <= most
                         && described + size <= FrontendLimits.DESCRIBED_MESSAGES
                         && ranges + spans.size() <= FrontendLimits.READ_RANGES;
         if (fits) {
             described += size;
             ranges += spans.size();
-            pending.add(new PendingRead(message, spans));
+            pending.add(read);
         }
         return fits;
     }
 
     /**
-     * Reads the batch, and passes on each message as soon as its octets have arrived.
+     * Reads the batch or its beginning, and passes on each message as soon as its octets have
+     * arrived. A large message that is alone, or gets no lease, is passed on unread.
      *
      * @throws MailException if a message cannot be read. That message is dropped from the batch;
      *     those after it are still pending.
      */
     void read(Consumer<FetchedMessage> consumer) {
-        List<ContentRange> all = pending.stream().flatMap(PendingRead::ranges).toList();
         ranges = 0;
         described = 0;
+        lease = leaseForLargest();
+        List<ContentRange> all =
+                pending.stream()
+                        .takeWhile(it -> lease.isPresent() || !it.isLarge())
+                        .flatMap(PendingRead::ranges)
+                        .toList();
+        if (all.isEmpty()) {
+            consumer.accept(pending.removeFirst().message());
+            return;
+        }
         try {
             mailbox.read(
                     all, (index, piece, isLast) -> take(all.get(index), piece, isLast, consumer));
         } catch (MailException failure) {
             pending.poll();
-            current.clear();
             throw failure;
+        } catch (SlowClient _) {
+            // The rest is still pending.
+        } finally {
+            freeLarge();
+            current.clear();
         }
+    }
+
+    private Optional<TransferMemory.Lease> leaseForLargest() {
+        long largest = pending.stream().mapToLong(PendingRead::octets).max().orElse(0);
+        return pending.size() > 1 && largest > FrontendLimits.BUFFERED_MESSAGE
+                ? ClientPace.current().largerBuffers(TransferMemory.OF_THIS_PROCESS, largest)
+                : Optional.empty();
+    }
+
+    private void freeLarge() {
+        current.keySet().removeIf(it -> it.span().length() > FrontendLimits.BUFFERED_MESSAGE);
+        lease.ifPresent(TransferMemory.Lease::close);
+        lease = Optional.empty();
     }
 
     private void take(
@@ -138,27 +182,50 @@ final class ReadBatch {
         current.computeIfAbsent(range, _ -> new ArrayList<>()).add(piece);
         if (isLast && current.size() == next.spans().size()) {
             pending.removeFirst();
-            consumer.accept(next.message());
+            boolean hadLease = lease.isPresent();
+            ClientPace.current().write(() -> consumer.accept(next.message()), this::freeLarge);
             current.clear();
+            if (hadLease && lease.isEmpty()) {
+                throw new SlowClient();
+            }
         }
     }
 
     /** Passes on octets in pieces: those that are here, or else by a separate call. */
     void read(MessageRow row, Span span, Consumer<byte[]> consumer) {
-        byte[] message = kept.get(row.email());
-        if (message != null) {
-            consumer.accept(part(message, span));
+        Optional<byte[]> early = kept.read(row, span);
+        if (early.isPresent()) {
+            consumer.accept(early.get());
             return;
         }
         var range = new ContentRange(row.email(), span);
-        List<byte[]> pieces = current.get(range);
-        if (pieces != null) {
-            pieces.forEach(consumer);
+        if (current.containsKey(range)) {
+            passOn(range, consumer);
         } else if (NearbyReads.isShort(span)) {
             consumer.accept(single(row).reads.read(span));
         } else {
             mailbox.read(List.of(range), (_, piece, _) -> consumer.accept(piece));
         }
+    }
+
+    /** The pieces may be freed meanwhile, so it holds on to none of them. */
+    private void passOn(ContentRange range, Consumer<byte[]> consumer) {
+        long sent = 0;
+        for (int i = 0; i < piecesOf(range).size(); i++) {
+            byte[] piece = piecesOf(range).get(i);
+            consumer.accept(piece);
+            sent += piece.length;
+        }
+        Span rest = range.span().slice(sent, Long.MAX_VALUE);
+        if (!current.containsKey(range) && rest.length() > 0) {
+            mailbox.read(
+                    List.of(new ContentRange(range.email(), rest)),
+                    (_, piece, _) -> consumer.accept(piece));
+        }
+    }
+
+    private List<byte[]> piecesOf(ContentRange range) {
+        return current.getOrDefault(range, List.of());
     }
 
     private Single single(MessageRow row) {
@@ -191,11 +258,5 @@ final class ReadBatch {
             throw new MailException(
                     MailError.LIMIT, "The items read the same octets too often: request fewer");
         }
-    }
-
-    private static byte[] part(byte[] message, Span span) {
-        int first = (int) Math.min(span.offset(), message.length);
-        int end = (int) Math.min(span.end(), message.length);
-        return end - first == message.length ? message : Arrays.copyOfRange(message, first, end);
     }
 }

@@ -125,7 +125,7 @@ record Section(List<Integer> path, Kind kind, List<String> names) {
                         case TEXT -> root.body();
                     });
         }
-        return part(root).flatMap(this::within);
+        return root.part(path).flatMap(this::within);
     }
 
     /** Whether the section is part of the message's own header, not of an embedded one. */
@@ -150,30 +150,6 @@ record Section(List<Integer> path, Kind kind, List<String> names) {
         return part instanceof BodyPart.Embedded embedded
                 ? Optional.of(embedded.content())
                 : Optional.empty();
-    }
-
-    /** The part with this path; empty if there is none. */
-    Optional<BodyPart> part(BodyPart root) {
-        Optional<BodyPart> part = child(root, path.getFirst());
-        for (int number : path.subList(1, path.size())) {
-            part =
-                    part.flatMap(parent ->
-                            switch (parent) {
-                                case BodyPart.Leaf leaf -> Optional.<BodyPart>empty();
-                                case BodyPart.Multipart multipart -> child(multipart, number);
-                                case BodyPart.Embedded embedded ->
-                                        child(embedded.content(), number);
-                            });
-        }
-        return part;
-    }
-
-    /** In a message without parts, part 1 is its body. RFC 9051 §6.4.5.1 */
-    private static Optional<BodyPart> child(BodyPart message, int number) {
-        if (message instanceof BodyPart.Multipart(var fields, var header, var body, var parts)) {
-            return number <= parts.size() ? Optional.of(parts.get(number - 1)) : Optional.empty();
-        }
-        return number == 1 ? Optional.of(message) : Optional.empty();
     }
 
     /** Writes the section as the client requested it, with the brackets. */
