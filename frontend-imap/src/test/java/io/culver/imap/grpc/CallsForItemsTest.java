@@ -2,13 +2,20 @@ package io.culver.imap.grpc;
 
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.imap.host.CulverHost;
 import io.culver.imap.host.ReceivedCalls;
 import io.culver.imap.limits.FrontendLimits;
+import io.culver.imap.pop3.Pop3Config;
 import io.culver.imap.store.AtOnce;
+import io.culver.model.UidlFormat;
 import io.culver.testkit.AttachedFile;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.net.Pop3Client;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,6 +106,37 @@ class CallsForItemsTest {
             })
     void aHundredItemsTakeTheCallsOfOne(String command) {
         assertEquals(calls(userWith(1), command), calls(userWith(100), command));
+    }
+
+    private List<String> callsOfPop3(InetSocketAddress address, int messages) {
+        var _ = userWith(messages);
+        return CALLS.during(() -> {
+            try (Pop3Client client =
+                    Pop3Client.connect(address).logIn(HOST.login(), CulverHost.PASSWORD)) {
+                assertEquals(messages, client.lines("LIST").size());
+                assertEquals(messages, client.lines("UIDL").size());
+                for (int i = 1; i <= messages; i++) {
+                    assertEquals(List.of("Subject: a", ""), client.lines("RETR " + i));
+                    assertTrue(client.command("DELE " + i).startsWith("+OK"));
+                }
+                assertTrue(client.command("QUIT").startsWith("+OK"));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    /** Its client asks for each message by itself, and five ever larger reads serve a hundred. */
+    @Test
+    void pop3ReadsAheadAndDeletesAllTogether() {
+        InetSocketAddress address =
+                HOST.servePop3(
+                        false,
+                        new Pop3Config(UidlFormat.parse("%08Xu%08Xv"), Optional.empty(), false));
+        List<String> calls = callsOfPop3(address, 100);
+
+        assertEquals(callsOfPop3(address, 1), calls.stream().distinct().toList());
+        assertEquals(10, calls.size(), calls::toString);
     }
 
     @Test
