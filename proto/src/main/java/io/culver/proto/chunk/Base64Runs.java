@@ -36,7 +36,13 @@ final class Base64Runs {
         }
         return runs.isEmpty()
                 ? Optional.empty()
-                : Optional.of(write(length, runs, textAround(runs, plain, length), binary.flip()));
+                : Optional.of(
+                        write(
+                                length,
+                                runs,
+                                textAround(runs, plain, length),
+                                binary.array(),
+                                binary.position()));
     }
 
     private static byte[] textAround(List<Base64Lines> runs, byte[] plain, int length) {
@@ -52,14 +58,14 @@ final class Base64Runs {
     }
 
     private static byte[] write(
-            int length, List<Base64Lines> runs, byte[] text, ByteBuffer binary) {
+            int length, List<Base64Lines> runs, byte[] text, byte[] binary, int size) {
         int head = ChunkCodec.HEADER + FIELDS + runs.size() * RUN;
-        int size = binary.limit();
+
         ByteBuffer out =
                 ByteBuffer.allocate(head + Zstandard.bound(text.length) + Zstandard.bound(size));
         int textFrame = Zstandard.compress(text, text.length, out.position(head));
-        if (Zstandard.compress(binary.array(), size, out) > size - size / WORTHWHILE) {
-            out.position(head + textFrame).put(binary);
+        if (Zstandard.compress(binary, size, out) > size - size / WORTHWHILE) {
+            out.position(head + textFrame).put(binary, 0, size);
         }
         int end = out.position();
 
@@ -88,7 +94,7 @@ final class Base64Runs {
         // after it are long, so the last one stays.
         int text = runs.stream().mapToInt(Base64Lines::encodedSize).sum();
         Zstandard.decompress(stored, in.position(), textFrame, plain, text);
-        ByteBuffer binary = binary(in.position(in.position() + textFrame), runs);
+        ByteBuffer binary = binary(stored, in.position() + textFrame, runs);
         int at = 0;
         for (Base64Lines run : runs) {
             int gap = run.offset() - at;
@@ -116,13 +122,13 @@ final class Base64Runs {
     }
 
     /** The rest of a chunk is compressed if it is shorter than the decoded runs. */
-    private static ByteBuffer binary(ByteBuffer rest, List<Base64Lines> runs) {
+    private static ByteBuffer binary(byte[] stored, int from, List<Base64Lines> runs) {
         int size = runs.stream().mapToInt(Base64Lines::decodedSize).sum();
-        if (rest.remaining() == size) {
-            return rest;
+        if (stored.length - from == size) {
+            return ByteBuffer.wrap(stored, from, size);
         }
         byte[] binary = new byte[size];
-        Zstandard.decompress(rest.array(), rest.position(), rest.remaining(), binary, 0);
+        Zstandard.decompress(stored, from, stored.length - from, binary, 0);
         return ByteBuffer.wrap(binary);
     }
 }

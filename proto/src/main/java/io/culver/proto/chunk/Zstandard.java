@@ -33,9 +33,9 @@ final class Zstandard {
         ZstdCompressCtx known = COMPRESSORS.poll();
         ZstdCompressCtx context = known == null ? new ZstdCompressCtx().setLevel(LEVEL) : known;
         try {
+            int at = out.arrayOffset() + out.position();
             int size =
-                    context.compressByteArray(
-                            out.array(), out.position(), out.remaining(), plain, 0, length);
+                    context.compressByteArray(out.array(), at, out.remaining(), plain, 0, length);
             out.position(out.position() + size);
             return size;
         } finally {
