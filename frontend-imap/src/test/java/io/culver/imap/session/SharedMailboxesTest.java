@@ -474,7 +474,7 @@ class SharedMailboxesTest {
     @ValueSource(
             strings = {
                 "BODY.PEEK[HEADER]",
-                "BODY.PEEK[1]",
+                "BODY.PEEK[1.MIME]",
                 "BINARY.PEEK[1]",
                 "BINARY.SIZE[1]",
                 "BODY.PEEK[HEADER.FIELDS (To)]",
