@@ -1,6 +1,7 @@
 package io.culver.storage.cassandra;
 
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
+import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.InvalidKeyspaceException;
 import com.datastax.oss.driver.api.core.UnsupportedProtocolVersionException;
 import com.datastax.oss.driver.api.core.auth.AuthenticationException;
@@ -84,8 +85,15 @@ final class StartFailure {
                         first(UnknownHostException.class)
                                 .map(unknown ->
                                         "is unknown: no such host: " + unknown.getMessage()))
-                .orElse(
-                        "does not answer: check that it runs and that this is where it listens for CQL");
+                .orElseGet(this::ofSilence);
+    }
+
+    /** A process that starts on a busy machine can be too slow for its own handshake. */
+    private String ofSilence() {
+        return "does not answer: check that it runs and that this is where it listens for CQL"
+                + first(DriverTimeoutException.class)
+                        .map(it -> ", and that both have processor time (" + it.getMessage() + ")")
+                        .orElse("");
     }
 
     private static String ofTls(SSLException failure) {

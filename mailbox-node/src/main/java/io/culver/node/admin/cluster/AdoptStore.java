@@ -64,7 +64,7 @@ public record AdoptStore() implements Operation<ClusterTopic, AdoptStore.Adopted
                 "%s",
                 result.wasCopy()
                         ? "this store is the original now"
-                        : "this store is not marked as a copy; if you have restored its files without 'culver backup' of 0.4, run 'culver account resync --all'");
+                        : "this store is not marked as a copy: it is the original, or adopted already; only if you have restored it from a snapshot or from a backup of 0.3 or earlier, run 'culver account resync --all'");
         for (KeptMatter it : result.matters()) {
             out.line("accounts under legal hold for %s: %d", it.matter(), it.accounts());
         }
