@@ -1,5 +1,6 @@
 package io.culver.storage.cassandra;
 
+import io.culver.model.MailException;
 import io.culver.storage.Base64Mark;
 import java.time.Duration;
 
@@ -25,11 +26,20 @@ public final class KeyspaceBase64Mark implements Base64Mark {
     public boolean isSet() {
         if (!isSet && System.nanoTime() - readAt > KEPT.toNanos()) {
             readAt = System.nanoTime();
-            if (row.isSet()) {
+            if (isSeenAsSet()) {
                 isSet = true;
             }
         }
         return isSet;
+    }
+
+    /** The replicas of this one row must not decide whether mail can be stored. */
+    private boolean isSeenAsSet() {
+        try {
+            return row.isSet();
+        } catch (MailException _) {
+            return false;
+        }
     }
 
     /** Shuts earlier versions out first. */
