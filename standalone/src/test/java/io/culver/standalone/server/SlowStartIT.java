@@ -33,12 +33,16 @@ class SlowStartIT {
     /** A frame of CQL's protocol 4 has version, flags, stream and opcode before its length. */
     private static final int BEFORE_LENGTH = 5;
 
-    /** A check, a statement that is prepared, and the node's first read. Each is lost once. */
+    /**
+     * A check, a statement that is prepared, the chunk format, and the node's first read. Each is
+     * lost once.
+     */
     private final Queue<String> toLose =
             new ConcurrentLinkedQueue<>(
                     List.of(
                             "SELECT replication FROM",
                             "FROM account_log",
+                            "SELECT done FROM schema_version",
                             "SELECT done FROM schema_version"));
 
     @Test

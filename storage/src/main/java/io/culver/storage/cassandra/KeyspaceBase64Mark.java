@@ -19,7 +19,7 @@ public final class KeyspaceBase64Mark implements Base64Mark {
     public KeyspaceBase64Mark(CqlClient client) {
         this.client = client;
         row = new VersionMark(client, SchemaMigrator.DECODES_BASE64);
-        isSet = row.isSet();
+        isSet = isSeenAsSet();
     }
 
     @Override
@@ -33,7 +33,7 @@ public final class KeyspaceBase64Mark implements Base64Mark {
         return isSet;
     }
 
-    /** The replicas of this one row must not decide whether mail can be stored. */
+    /** The replicas of this one row must not decide whether a node starts, or stores mail. */
     private boolean isSeenAsSet() {
         try {
             return row.isSet();
