@@ -216,8 +216,20 @@ class ComplianceTest {
         return citations;
     }
 
+    /** Leaves out the builds' directories, where other tests delete files meanwhile. */
     private static List<Path> tests() {
-        try (Stream<Path> files = Files.walk(PROJECT)) {
+        try (Stream<Path> modules = Files.list(PROJECT)) {
+            return modules.map(it -> it.resolve("src/test"))
+                    .filter(Files::isDirectory)
+                    .flatMap(it -> testsIn(it).stream())
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<Path> testsIn(Path sources) {
+        try (Stream<Path> files = Files.walk(sources)) {
             return files.filter(ComplianceTest::isTest).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -226,8 +238,6 @@ class ComplianceTest {
 
     private static boolean isTest(Path file) {
         String path = file.toString();
-        return path.contains("/src/test/")
-                && !path.contains("/target/")
-                && (path.endsWith(".imap") || path.endsWith(".java"));
+        return path.endsWith(".imap") || path.endsWith(".java");
     }
 }
