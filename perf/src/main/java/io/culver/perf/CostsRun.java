@@ -94,12 +94,8 @@ final class CostsRun implements Measurements {
         CulverProcess culver = creator.culver("culver_costs", "");
         servers.add(culver);
         servers.addAll(dovecots(Dovecot.Kind.PLAIN, Dovecot.Kind.COMPRESSING));
-        var mail = new BenchmarkMail(MailMixture.chosen());
         Path mbox = creator.directory().resolve("inbox.mbox");
-        var _ =
-                options.mbox().isPresent()
-                        ? new MboxMail(options.mbox().get()).writeMbox(mbox, sizes.messages())
-                        : mail.writeMbox(mbox, sizes.messages());
+        List<byte[]> arriving = writeMail(mbox);
         for (MailServer server : servers) {
             disks.add(server.observe());
             server.start();
@@ -107,7 +103,7 @@ final class CostsRun implements Measurements {
         }
         culver.rebuildIndex();
 
-        List<Row> rows = rows(mail.messages(sizes.appends()));
+        List<Row> rows = rows(arriving);
         measureNewAndSettled(culver, rows, save);
         long idleSince = System.nanoTime();
         if (options.wants("idle connections")) {
@@ -124,6 +120,18 @@ final class CostsRun implements Measurements {
                 culver,
                 List.of(new Row(new HandshakeRate("TLS handshakes with Java's TLS", sizes), false)),
                 save);
+    }
+
+    /** Writes the mail for INBOX, and returns further messages of its kind. */
+    private List<byte[]> writeMail(Path mbox) throws IOException {
+        if (options.mbox().isPresent()) {
+            var given = new MboxMail(options.mbox().get());
+            var _ = given.writeMbox(mbox, sizes.messages());
+            return given.messages(sizes.appends());
+        }
+        var generated = new BenchmarkMail(MailMixture.chosen());
+        var _ = generated.writeMbox(mbox, sizes.messages());
+        return generated.messages(sizes.appends());
     }
 
     private List<MailServer> dovecots(Dovecot.Kind... kinds) throws IOException {

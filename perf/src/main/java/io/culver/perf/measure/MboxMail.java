@@ -1,6 +1,7 @@
 package io.culver.perf.measure;
 
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -56,15 +57,31 @@ public final class MboxMail {
         long written = 0;
         try (var out = new BufferedOutputStream(Files.newOutputStream(file), 1 << 20)) {
             for (int i = 0; i < count; i++) {
-                int start = starts.get(next);
-                int end = starts.get(next + 1);
-                byte[] message = Arrays.copyOfRange(octets, start, end);
-                VariedMail.vary(message, round);
-                written += write(message, out);
-                next = (next + 1) % (starts.size() - 1);
-                round += next == 0 ? 1 : 0;
+                written += writeNext(out);
             }
         }
+        return written;
+    }
+
+    /** The next messages as octets for APPEND. */
+    public List<byte[]> messages(int count) throws IOException {
+        List<byte[]> messages = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            var out = new ByteArrayOutputStream();
+            var _ = writeNext(out);
+            String entry = out.toString(StandardCharsets.ISO_8859_1);
+            String message = entry.substring(entry.indexOf('\n') + 1).replaceAll("\r?\n", "\r\n");
+            messages.add(message.getBytes(StandardCharsets.ISO_8859_1));
+        }
+        return messages;
+    }
+
+    private int writeNext(OutputStream out) throws IOException {
+        byte[] message = Arrays.copyOfRange(octets, starts.get(next), starts.get(next + 1));
+        VariedMail.vary(message, round);
+        int written = write(message, out);
+        next = (next + 1) % (starts.size() - 1);
+        round += next == 0 ? 1 : 0;
         return written;
     }
 
