@@ -20,6 +20,7 @@ import io.culver.perf.report.Report;
 import io.culver.perf.report.Samples;
 import io.culver.perf.report.Unit;
 import io.culver.perf.server.CulverProcess;
+import io.culver.perf.server.Dovecot;
 import io.culver.perf.server.MailServer;
 import io.culver.perf.server.Peer;
 import io.culver.perf.server.StoreSetting;
@@ -111,6 +112,9 @@ final class WaitsRun implements Measurements {
         if (options.peers().contains(Peer.DOVECOT)) {
             creator.peer(Peer.DOVECOT).ifPresent(servers::add);
             creator.peer(Peer.DOVECOT_PREPARING).ifPresent(servers::add);
+            if (Dovecot.isInstalled()) {
+                servers.add(creator.dovecot(Dovecot.Kind.COMPRESSING));
+            }
         }
         for (MailServer server : servers) {
             if (start(server)) {
