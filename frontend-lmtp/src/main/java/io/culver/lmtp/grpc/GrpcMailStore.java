@@ -19,6 +19,7 @@ import io.culver.model.SpecialUse;
 import io.culver.model.Undelivered;
 import io.culver.model.sieve.FilterOffer;
 import io.culver.proto.FilterCodec;
+import io.culver.proto.FlagCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.MailboxCodec;
 import io.culver.proto.client.AppendCall;
@@ -40,6 +41,7 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -142,23 +144,31 @@ public final class GrpcMailStore implements MailStore {
         Channel node =
                 ClientInterceptors.intercept(
                         nodes.of(account), start.getRunsFilter() ? DELIVERY : FILTER);
-        try (AppendCall call = calls.append(node, start.build())) {
-            call.begin(flags, Optional.empty(), message.size());
-            message.read(call::write);
-            return commit(call);
+        try {
+            return message.size().octets() <= CallLimits.REPEATABLE_UPLOAD
+                    ? appendWhole(node, start, flags, message)
+                    : appendInPieces(node, start, flags, message);
+        } catch (MailException refusal) {
+            // An earlier delivery with this id may have had other trace fields; then the message is
+            // already stored.
+            refusal.rethrowUnless(MailError.INVALID);
+            return calls.settleAppend(node, start.build()).orElseThrow(() -> refusal);
         }
     }
 
-    /**
-     * Commits the message. {@code INVALID} may mean that an earlier delivery with this id had other
-     * trace fields; then the message is already stored.
-     */
-    private static AppendResponse commit(AppendCall call) {
-        try {
+    private AppendResponse appendWhole(
+            Channel node, AppendRequest.Start.Builder start, Flags flags, Content message) {
+        List<byte[]> pieces = new ArrayList<>();
+        message.read(pieces::add);
+        return calls.appendWhole(node, start.setFlags(FlagCodec.encode(flags)).build(), pieces);
+    }
+
+    private AppendResponse appendInPieces(
+            Channel node, AppendRequest.Start.Builder start, Flags flags, Content message) {
+        try (AppendCall call = calls.append(node, start.build())) {
+            call.begin(flags, Optional.empty(), message.size());
+            message.read(call::write);
             return call.commitUnlessFiltered();
-        } catch (MailException refusal) {
-            refusal.rethrowUnless(MailError.INVALID);
-            return call.settle().orElseThrow(() -> refusal);
         }
     }
 

@@ -177,15 +177,14 @@ public final class AppendCall implements AutoCloseable {
             throw meaning;
         }
         retries.afterChange(meaning);
-        return settle().orElseThrow(() ->
-                new MailException(MailError.UNAVAILABLE, "the message was not stored"));
+        return settle(channel, header, retries)
+                .orElseThrow(() ->
+                        new MailException(MailError.UNAVAILABLE, "the message was not stored"));
     }
 
-    /**
-     * Returns the outcome of an append with this operation id, which an earlier process may have
-     * made. Empty if it was not done; then it never will be.
-     */
-    public Optional<AppendResponse> settle() {
+    /** See {@link Calls#settleAppend}. */
+    static Optional<AppendResponse> settle(
+            Channel channel, AppendRequest.Start header, Retries retries) {
         var request =
                 SettleAppendRequest.newBuilder()
                         .setAccountId(header.getAccountId())

@@ -52,7 +52,7 @@ public final class CallLimits {
      * An upload that is held in memory, so that it can be repeated at another node: nearly all
      * messages are smaller.
      */
-    static final int REPEATABLE_UPLOAD = 256 * 1024;
+    public static final int REPEATABLE_UPLOAD = 256 * 1024;
 
     private CallLimits() {}
 }

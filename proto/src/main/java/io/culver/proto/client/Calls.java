@@ -8,6 +8,7 @@ import io.culver.model.OpId;
 import io.culver.proto.AttemptCodec;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.mailbox.v1.AppendRequest;
+import io.culver.proto.mailbox.v1.AppendResponse;
 import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.StatusException;
@@ -15,6 +16,8 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractBlockingStub;
 import io.grpc.stub.BlockingClientCall;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
@@ -59,6 +62,36 @@ public final class Calls {
      */
     public AppendCall append(Channel channel, AppendRequest.Start start) {
         return new AppendCall(channel, start, retries());
+    }
+
+    /**
+     * Stores one message of up to {@link CallLimits#REPEATABLE_UPLOAD} octets, unless the start has
+     * {@code runs_filter} and the response a filter.
+     *
+     * @param start account, operation id, target mailbox and flags
+     * @param pieces the message; they must not be changed afterwards
+     */
+    public AppendResponse appendWhole(
+            Channel channel, AppendRequest.Start start, List<byte[]> pieces) {
+        AppendRequest.Start.Builder attempt =
+                start.toBuilder().setOctets(pieces.stream().mapToLong(it -> it.length).sum());
+        Retries retries = retries();
+        while (true) {
+            try {
+                return WholeAppend.call(channel, attempt.build(), pieces);
+            } catch (StatusRuntimeException failure) {
+                retries.afterChange(failure);
+                attempt.setMayBeDone(start.getMayBeDone() || retries.mayBeDone());
+            }
+        }
+    }
+
+    /**
+     * Returns the outcome of an append with this start's operation id, which an earlier process may
+     * have made. Empty if it was not done; then it never will be.
+     */
+    public Optional<AppendResponse> settleAppend(Channel channel, AppendRequest.Start start) {
+        return AppendCall.settle(channel, start, retries());
     }
 
     /** The stub with a deadline; its calls wait for a connection. */

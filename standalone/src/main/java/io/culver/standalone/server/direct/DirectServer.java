@@ -23,7 +23,16 @@ import org.jspecify.annotations.Nullable;
 final class DirectServer {
     static final Status STOPPED = Status.UNAVAILABLE.withDescription("the service has stopped");
 
-    private final Map<MethodDescriptor<?, ?>, ServerMethodDefinition<?, ?>> methods;
+    /**
+     * Without the method's type, which a caller may change to have its requests flushed together.
+     */
+    private record Key(String name, MethodDescriptor.Marshaller<?> requests) {
+        Key(MethodDescriptor<?, ?> method) {
+            this(method.getFullMethodName(), method.getRequestMarshaller());
+        }
+    }
+
+    private final Map<Key, ServerMethodDefinition<?, ?>> methods;
     private final Executor threads;
     private final ScheduledThreadPoolExecutor deadlines =
             new ScheduledThreadPoolExecutor(
@@ -42,7 +51,7 @@ final class DirectServer {
                         .filter(it -> types.contains(it.getMethodDescriptor().getType()))
                         .collect(
                                 Collectors.toUnmodifiableMap(
-                                        it -> it.getMethodDescriptor(), it -> it));
+                                        it -> new Key(it.getMethodDescriptor()), it -> it));
         deadlines.setRemoveOnCancelPolicy(true);
         // A new deadline wakes the thread only if it is the earliest, which this prevents.
         var _ = deadlines.scheduleWithFixedDelay(() -> {}, 0, 2, TimeUnit.SECONDS);
@@ -50,7 +59,7 @@ final class DirectServer {
 
     @SuppressWarnings("unchecked") // a definition has the types of its descriptor
     <Q, R> @Nullable ServerMethodDefinition<Q, R> find(MethodDescriptor<Q, R> method) {
-        return (ServerMethodDefinition<Q, R>) methods.get(method);
+        return (ServerMethodDefinition<Q, R>) methods.get(new Key(method));
     }
 
     Executor threads() {
