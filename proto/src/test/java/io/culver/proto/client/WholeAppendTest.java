@@ -19,6 +19,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
@@ -75,8 +76,8 @@ class WholeAppendTest {
     }
 
     @Test
-    void aFailureAfterALostNodeLeavesTheOutcomeUnknown() {
-        failures.addAll(List.of(Status.UNAVAILABLE, Status.INVALID_ARGUMENT));
+    void theOutcomeIsUnknownIfNoNodeAnswers() {
+        failures.addAll(Collections.nCopies(CallLimits.ATTEMPTS, Status.UNAVAILABLE));
 
         assertEquals(
                 MailError.OUTCOME_UNKNOWN, assertThrows(MailException.class, this::append).error());

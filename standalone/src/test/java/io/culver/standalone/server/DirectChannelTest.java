@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.culver.model.OpId;
+import io.culver.proto.client.Backoff;
+import io.culver.proto.client.Calls;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
 import io.culver.proto.mailbox.v1.FetchRequest;
@@ -31,6 +34,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -121,6 +125,7 @@ class DirectChannelTest {
             var call = (ServerCallStreamObserver<AppendResponse>) response;
             call.disableAutoRequest();
             call.request(1);
+            handled.add(Thread.currentThread());
             open.complete(call);
             return new StreamObserver<>() {
                 @Override
@@ -166,6 +171,24 @@ class DirectChannelTest {
                 }));
         store();
         assertNotEquals(Thread.currentThread(), handled.getLast());
+    }
+
+    @Test
+    void aSmallDeliveryIsHandledByItsCallerToo() throws Exception {
+        var calls =
+                new Calls(
+                        () -> new OpId(UUID.randomUUID()),
+                        new Backoff(Backoff::park, new Random(1), () -> {}));
+
+        assertEquals(
+                isDirect,
+                virtual(() -> {
+                    var _ =
+                            calls.appendWhole(
+                                    channel, AppendRequest.Start.getDefaultInstance(), List.of());
+                    return handled.contains(Thread.currentThread());
+                }));
+        assertEquals(List.of("piece", "end"), events);
     }
 
     @Test
