@@ -1,5 +1,6 @@
 package io.culver.imap.protocol;
 
+import io.culver.imap.store.EarlyContents;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.imap.wire.ResponseWriter;
 import io.culver.mime.DecodedPart;
@@ -72,6 +73,11 @@ public interface FetchItem extends Named {
 
         /** The octets of the message that {@link #write} reads, if they are known in advance. */
         default Optional<Span> reads(Message message) {
+            return Optional.empty();
+        }
+
+        /** What it needs of a message, if a mailbox node can locate that by itself. */
+        default Optional<EarlyContents.Excerpt> excerpt() {
             return Optional.empty();
         }
 

@@ -169,6 +169,20 @@ class CallsForItemsTest {
         assertEquals(lines(user, fetch), lines);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"[1]", "[1]<0.4>", "[2]", "[2]<0.5000>", "[3]"})
+    void aSmallDecodedPartOfALargeMessageTakesOneCall(String section) {
+        ImapClient user = userWith(1);
+        // The second part is just small enough, and the message is not.
+        user.append("INBOX", AttachedFile.of(95_700)).orThrow();
+        String fetch = "UID FETCH 2 BINARY.PEEK" + section;
+
+        assertEquals(List.of("Fetch"), calls(user, fetch));
+        List<String> lines = lines(user, fetch);
+        CALLS.actAsEarlierVersion(true);
+        assertEquals(lines(user, fetch), lines);
+    }
+
     @Test
     void largeMessagesShareTheCallOfTheOthers() {
         ImapClient user = userWith(1);

@@ -2,6 +2,7 @@ package io.culver.imap.base.fetch;
 
 import io.culver.imap.protocol.FetchItem;
 import io.culver.imap.protocol.FetchItem.Message;
+import io.culver.imap.store.EarlyContents;
 import io.culver.imap.wire.ResponseWriter;
 import io.culver.mime.TransferEncoding;
 import io.culver.model.BodyPart;
@@ -38,6 +39,15 @@ record BinarySection(Section section, Optional<Partial> partial, boolean isSize,
     @Override
     public Optional<Span> reads(Message message) {
         return appliesTo(message) && requested().offset() == 0 ? span(message) : Optional.empty();
+    }
+
+    /** Where a later range begins in the encoded part is known only once that has been decoded. */
+    @Override
+    public Optional<EarlyContents.Excerpt> excerpt() {
+        return requested().offset() == 0
+                ? Optional.of(
+                        new EarlyContents.Excerpt(section.path(), new Span(0, Long.MAX_VALUE)))
+                : Optional.empty();
     }
 
     @Override

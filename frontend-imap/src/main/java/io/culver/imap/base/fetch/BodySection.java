@@ -85,8 +85,8 @@ record BodySection(
                         .filter(requested -> requested.length() > 0);
     }
 
-    /** What a mailbox node can locate by itself. */
-    Optional<EarlyContents.Excerpt> excerpt() {
+    @Override
+    public Optional<EarlyContents.Excerpt> excerpt() {
         Span span = Partial.within(partial, new Span(0, Long.MAX_VALUE));
         return section.kind() == Section.Kind.CONTENT
                 ? Optional.of(new EarlyContents.Excerpt(section.path(), span))

@@ -99,9 +99,7 @@ final class FetchResponses {
     }
 
     private static Optional<EarlyContents.Excerpt> excerpt(List<FetchItem.Attribute> reading) {
-        return reading.size() == 1 && reading.getFirst() instanceof BodySection only
-                ? only.excerpt()
-                : Optional.empty();
+        return reading.size() == 1 ? reading.getFirst().excerpt() : Optional.empty();
     }
 
     private static boolean mayRead(FetchItem.Attribute attribute) {
