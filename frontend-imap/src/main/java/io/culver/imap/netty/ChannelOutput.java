@@ -51,11 +51,16 @@ final class ChannelOutput {
         }
     }
 
-    void write(byte[] octets) {
-        for (int at = 0; at < octets.length; ) {
-            int count = awaitRoom(octets.length - at);
-            channel.writeAndFlush(Unpooled.wrappedBuffer(octets, at, count), channel.voidPromise());
-            at += count;
+    /** Writes the arrays together: each write wakes the event loop, and then the client. */
+    void write(byte[]... arrays) {
+        ByteBuf all = Unpooled.wrappedBuffer(arrays);
+        try {
+            while (all.isReadable()) {
+                int count = awaitRoom(all.readableBytes());
+                channel.writeAndFlush(all.readRetainedSlice(count), channel.voidPromise());
+            }
+        } finally {
+            all.release();
         }
     }
 

@@ -23,6 +23,7 @@ import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslCompletionEvent;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -282,6 +283,12 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
     public void write(byte[] buffer, int length) {
         trustAfterLogin();
         output.copy(buffer, length);
+    }
+
+    @Override
+    public void write(byte[] buffer, int length, byte[] octets) {
+        trustAfterLogin();
+        output.write(Arrays.copyOf(buffer, length), octets);
     }
 
     private void trustAfterLogin() {

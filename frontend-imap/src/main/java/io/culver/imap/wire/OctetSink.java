@@ -16,6 +16,14 @@ public interface OctetSink {
         write(Arrays.copyOf(buffer, length));
     }
 
+    /** Sends the first octets of such a buffer, and then octets that must not change afterwards. */
+    default void write(byte[] buffer, int length, byte[] octets) {
+        if (length > 0) {
+            write(buffer, length);
+        }
+        write(octets);
+    }
+
     /**
      * Sets the action to run when the client may have disconnected. If the client is indeed gone,
      * the next write fails. The action may run repeatedly, must not block, and replaces an earlier

@@ -226,8 +226,7 @@ public final class ResponseWriter implements Terminals {
     /** Octets of a literal, in pieces of any size. */
     public ResponseWriter octets(byte[] octets) {
         if (octets.length >= PIECE) {
-            flush();
-            write(octets);
+            flushWith(octets);
             return this;
         }
         return octets(octets, 0, octets.length);
@@ -279,9 +278,11 @@ public final class ResponseWriter implements Terminals {
         }
     }
 
-    private void write(byte[] piece) {
-        flushed += piece.length;
-        sink.write(piece);
+    private void flushWith(byte[] piece) {
+        int length = used;
+        used = 0;
+        flushed += length + piece.length;
+        sink.write(buffer, length, piece);
     }
 
     /** The number of octets written so far, including the buffer. */
