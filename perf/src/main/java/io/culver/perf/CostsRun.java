@@ -116,10 +116,12 @@ final class CostsRun implements Measurements {
             save.run();
         }
         culver.setEnvironment("CULVER_LOGIN_MECHANISMS", "PLAIN, SCRAM-SHA-256-PLUS");
-        measureNewAndSettled(
-                culver,
-                List.of(new Row(new HandshakeRate("TLS handshakes with Java's TLS", sizes), false)),
-                save);
+        var handshakes = new Row(new HandshakeRate("TLS handshakes with Java's TLS", sizes), false);
+        if (options.wants(handshakes.measure.name())) {
+            culver.stop();
+            culver.start();
+            measureNewAndSettled(culver, List.of(handshakes), save);
+        }
     }
 
     /** Writes the mail for INBOX, and returns further messages of its kind. */
