@@ -39,6 +39,11 @@ public final class ClientPace {
         ScopedValue.where(CURRENT, this).run(work);
     }
 
+    /** False also while the pace is not known. */
+    public boolean isFast() {
+        return pace == Pace.FAST;
+    }
+
     public boolean isSlow() {
         return pace == Pace.SLOW;
     }
@@ -50,7 +55,7 @@ public final class ClientPace {
 
     /** A lease for larger buffers, unless the client is slow or there is no room. */
     public Optional<TransferMemory.Lease> largerBuffers(TransferMemory memory, long size) {
-        return isSlow() ? Optional.empty() : memory.forSpeed(size, pace == Pace.FAST);
+        return isSlow() ? Optional.empty() : memory.forSpeed(size, isFast());
     }
 
     /**

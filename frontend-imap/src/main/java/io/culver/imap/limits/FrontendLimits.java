@@ -150,6 +150,11 @@ public final class FrontendLimits {
     public static final int WIDE_OUTPUT_WINDOW = 256 * 1024;
 
     /**
+     * The same if a fast client has filled that one, as a sync does: its command waits less often.
+     */
+    public static final int WIDEST_OUTPUT_WINDOW = 1024 * 1024;
+
+    /**
      * What one call reads for a slow client, or if {@code TransferMemory} has no room for more: a
      * chunk of the store.
      */

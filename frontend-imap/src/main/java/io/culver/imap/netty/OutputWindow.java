@@ -5,6 +5,8 @@ import io.culver.imap.limits.FrontendLimits;
 import io.culver.model.share.TransferMemory;
 import io.netty.channel.Channel;
 import io.netty.channel.WriteBufferWaterMark;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -18,13 +20,13 @@ final class OutputWindow {
             new WriteBufferWaterMark(
                     FrontendLimits.OUTPUT_WINDOW / 2, FrontendLimits.OUTPUT_WINDOW);
 
-    private static final WriteBufferWaterMark WIDE =
-            new WriteBufferWaterMark(
-                    FrontendLimits.WIDE_OUTPUT_WINDOW / 4, FrontendLimits.WIDE_OUTPUT_WINDOW);
-
     private final Channel channel;
     private final TransferMemory memory;
-    private Optional<TransferMemory.Lease> lease = Optional.empty();
+    private final List<TransferMemory.Lease> leases = new ArrayList<>(0);
+
+    /** The window that the leases cover. */
+    private int leased;
+
     private volatile boolean isWide;
 
     OutputWindow(Channel channel, TransferMemory memory) {
@@ -37,21 +39,40 @@ final class OutputWindow {
         return isWide ? FrontendLimits.READ_PIECE : FrontendLimits.OUTPUT_WINDOW;
     }
 
-    /** Widens the window if the client's pace and the memory allow it. */
+    /** Widens a full window by one step, if the client's pace and the memory allow it. */
     synchronized void widen(ClientPace pace) {
-        if (isWide || pace.isSlow() || !channel.isActive()) {
+        if (pace.isSlow() || !channel.isActive()) {
             return;
         }
-        if (lease.isEmpty()) {
-            lease =
-                    pace.largerBuffers(
-                            memory, FrontendLimits.WIDE_OUTPUT_WINDOW + FrontendLimits.READ_PIECE);
-            lease.ifPresent(_ -> narrowSoon());
+        if (leases.isEmpty()) {
+            if (!lease(pace, FrontendLimits.WIDE_OUTPUT_WINDOW, FrontendLimits.READ_PIECE)) {
+                return;
+            }
+            narrowSoon();
+        } else if (isWide && !takesWidest(pace)) {
+            return;
         }
-        if (lease.isPresent()) {
-            isWide = true;
-            channel.config().setWriteBufferWaterMark(WIDE);
+        isWide = true;
+        channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(leased / 4, leased));
+    }
+
+    private boolean takesWidest(ClientPace pace) {
+        return pace.isFast()
+                && leased < FrontendLimits.WIDEST_OUTPUT_WINDOW
+                && lease(pace, FrontendLimits.WIDEST_OUTPUT_WINDOW, 0);
+    }
+
+    /**
+     * @param beyond the octets by which a write may exceed the window, unless an earlier lease
+     *     covers them
+     */
+    private boolean lease(ClientPace pace, int window, int beyond) {
+        Optional<TransferMemory.Lease> more = pace.largerBuffers(memory, window - leased + beyond);
+        if (more.isPresent()) {
+            leases.add(more.get());
+            leased = window;
         }
+        return more.isPresent();
     }
 
     private void narrowSoon() {
@@ -60,7 +81,7 @@ final class OutputWindow {
 
     /** Also to be called when the channel was closed. */
     synchronized void narrow() {
-        if (lease.isEmpty()) {
+        if (leases.isEmpty()) {
             return;
         }
         isWide = false;
@@ -68,8 +89,9 @@ final class OutputWindow {
         if (channel.isActive() && channel.bytesBeforeUnwritable() == 0) {
             narrowSoon();
         } else {
-            lease.get().close();
-            lease = Optional.empty();
+            leases.forEach(TransferMemory.Lease::close);
+            leases.clear();
+            leased = 0;
         }
     }
 }
