@@ -22,6 +22,11 @@ import java.util.function.BiFunction;
 
 /** A version of Culver. Each kind of account is made when a row first needs it. */
 final class CulverSubject implements Subject {
+    /**
+     * A search node replaces a document worker that stays busy by one with the optimizing compiler.
+     */
+    private static final int REBUILDS_UNTIL_OPTIMIZED = 20;
+
     private static final Duration BETWEEN_POLLS = Duration.ofMinutes(15);
     private static final String OLD = "old";
     private static final String NEW = "new";
@@ -121,6 +126,7 @@ final class CulverSubject implements Subject {
                 makeReaders();
                 yield new Work(1, (_, _) -> index(readers.getLast()))
                         .inRoundsOf(1)
+                        .warmAfter(REBUILDS_UNTIL_OPTIMIZED)
                         .ofItems(Corpus.MESSAGES);
             }
             case ENVELOPES -> {

@@ -68,7 +68,7 @@ final class Rounds implements AutoCloseable {
             boolean isSettled = true;
             boolean hasSupply = true;
             for (Entrant it : entrants) {
-                isSettled &= round(it).isSettled();
+                isSettled &= round(it).isSettled() && it.work.isWarm();
                 hasSupply &= it.work.lastsFor(1 + MEASURED);
             }
             Duration rest = Duration.between(begin, Instant.now()).multipliedBy(1L + MEASURED);

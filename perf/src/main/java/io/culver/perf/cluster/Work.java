@@ -21,6 +21,7 @@ final class Work implements AutoCloseable {
     private int supply = Integer.MAX_VALUE;
     private Step before = () -> {};
     private int items = 1;
+    private int warmUp;
     private List<Closeable> connections = List.of();
 
     interface Unit {
@@ -62,6 +63,16 @@ final class Work implements AutoCloseable {
 
     int items() {
         return items;
+    }
+
+    /** For work that gets cheaper after this many units, however calm the compilers are before. */
+    Work warmAfter(int units) {
+        warmUp = units;
+        return this;
+    }
+
+    boolean isWarm() {
+        return next.get() >= warmUp;
     }
 
     /** Adds a step before each round that is not measured. */
