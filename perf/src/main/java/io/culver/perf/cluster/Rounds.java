@@ -19,6 +19,8 @@ final class Rounds implements AutoCloseable {
 
     private static final Duration IDLING = Duration.ofMillis(400);
 
+    private static final double BUSY_CORES = 0.3;
+
     private final Ring ring;
     private final Duration length;
     private final List<Entrant> entrants = new ArrayList<>();
@@ -41,6 +43,7 @@ final class Rounds implements AutoCloseable {
      * @param end the warm-up is cut short so that the measured rounds end at about this time
      */
     Map<String, Figures> measure(Instant end) throws IOException, InterruptedException {
+        awaitRest(end);
         warmUp(end);
         for (int i = 0; i < MEASURED; i++) {
             idle();
@@ -60,6 +63,16 @@ final class Rounds implements AutoCloseable {
                             .plus(Figures.MOST, all.max()));
         }
         return costs;
+    }
+
+    /**
+     * Waits for work that preparing has left, such as indexing: it would count as that of idling.
+     */
+    private void awaitRest(Instant end) throws InterruptedException {
+        while (Instant.now().isBefore(end)
+                && idleCores().stream().anyMatch(it -> it.of(Figures.ALL) > BUSY_CORES)) {
+            Thread.sleep(length);
+        }
     }
 
     private void warmUp(Instant end) throws IOException, InterruptedException {
@@ -93,11 +106,16 @@ final class Rounds implements AutoCloseable {
     }
 
     private void idle() throws InterruptedException {
+        List<Figures> cores = idleCores();
+        for (int i = 0; i < cores.size(); i++) {
+            entrants.get(i).idleCores.add(cores.get(i));
+        }
+    }
+
+    private List<Figures> idleCores() throws InterruptedException {
         List<Stopwatch> watches = entrants.stream().map(this::stopwatch).toList();
         Thread.sleep(IDLING);
-        for (int i = 0; i < watches.size(); i++) {
-            entrants.get(i).idleCores.add(watches.get(i).read().cores());
-        }
+        return watches.stream().map(it -> it.read().cores()).toList();
     }
 
     /** Counters are read outside the measured time, as a page of metrics is work, too. */
