@@ -99,14 +99,16 @@ final class WaitsRun implements Measurements {
 
     private void measureImport() throws IOException, InterruptedException {
         int messages = LARGE * sizes.messages();
-        Path mbox = mbox("large", messages);
+        Path first = mbox("large", messages);
+        Path warmUp = mbox("warm-up", messages);
+        Path last = mbox("last", messages);
         for (int round = 0; round < ROUNDS; round++) {
             report.beginRound();
-            importIntoNewServers(mbox, messages);
+            importIntoNewServers(List.of(first, warmUp, last), messages);
         }
     }
 
-    private void importIntoNewServers(Path mbox, int messages)
+    private void importIntoNewServers(List<Path> files, int messages)
             throws IOException, InterruptedException {
         List<MailServer> servers = new ArrayList<>(versions(StoreSetting.Embedded::new));
         if (options.peers().contains(Peer.DOVECOT)) {
@@ -121,7 +123,14 @@ final class WaitsRun implements Measurements {
                 Thread.sleep(server instanceof CulverProcess ? SETTLING : Duration.ZERO);
                 rate(
                         "Import of %,d messages into a new server",
-                        messages, server, () -> server.importMbox(mbox));
+                        messages, server, () -> server.importMbox(files.getFirst()));
+                if (server instanceof CulverProcess) {
+                    steps.attempt("warm-up", server.name(), () -> server.importMbox(files.get(1)));
+                }
+                QuietMachine.await();
+                rate(
+                        "Import of %,d messages into a warm server",
+                        messages, server, () -> server.importMbox(files.getLast()));
             }
             close();
         }
