@@ -208,7 +208,8 @@ public final class MailboxNode implements AutoCloseable {
                 new OperationDispatcher(
                         core.accounts().accounts(),
                         core.accounts().store().directory(),
-                        core.node().peers());
+                        core.node().peers(),
+                        process.sensors().roster());
         var consent = new SupportConsent(core.mail().owners(), core.node().clock());
 
         walks = WalkTopic.of(core, process.mailbox());

@@ -1,5 +1,8 @@
 package io.culver.mailbox.handover;
 
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.model.Version;
 import java.time.Clock;
 import java.time.Duration;
@@ -118,6 +121,25 @@ public final class Roster {
     /** Without those that are stopping. */
     public synchronized List<Member> members() {
         return connected.stream().distinct().filter(it -> !leaving.contains(it.instance)).toList();
+    }
+
+    /**
+     * Fails with {@code CANNOT} if a connected mailbox node runs an earlier release, even one that
+     * is stopping. This finds nodes that this node's target does not name.
+     *
+     * @param use what needs the release, as the subject of a sentence
+     */
+    public synchronized void require(Release needed, String use) {
+        for (Member it : connected) {
+            boolean isEarlier =
+                    it.version.map(version -> Release.of(version).isBefore(needed)).orElse(true);
+            if (isEarlier && it.role.equals("mailbox")) {
+                throw new MailException(
+                        MailError.CANNOT,
+                        "%s must wait until mailbox node %s is upgraded or stopped: it is connected to this node, and %s is needed"
+                                .formatted(use, it.name, needed));
+            }
+        }
     }
 
     /** Oldest first. */

@@ -1,9 +1,14 @@
 package io.culver.mailbox.handover;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.model.Version;
 import io.culver.testkit.ManualClock;
 import java.util.List;
@@ -86,5 +91,25 @@ class RosterTest {
         assertTrue(roster.isComplete());
         roster.remove(own);
         assertFalse(roster.isComplete());
+    }
+
+    @Test
+    void aConnectedMailboxNodeOfAnEarlierReleaseHoldsUpWhatItCannotRead() {
+        var own = new Roster("new", new ManualClock());
+        own.add(new Roster.Member("mailbox", "new", "new", Optional.of(Version.OWN)));
+        own.add(new Roster.Member("lmtp", "door", "door", Optional.empty()));
+        var earlier = new Roster.Member("mailbox", "old", "old", Optional.empty());
+        own.add(earlier);
+        own.leave("old");
+
+        MailException refusal =
+                assertThrows(MailException.class, () -> own.require(Release.latest(), "It"));
+        assertEquals(MailError.CANNOT, refusal.error());
+        assertTrue(
+                String.valueOf(refusal.getMessage())
+                        .startsWith("It must wait until mailbox node old "));
+
+        own.remove(earlier);
+        assertDoesNotThrow(() -> own.require(Release.latest(), "It"));
     }
 }

@@ -2,6 +2,7 @@ package io.culver.node.frame.api;
 
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.mailbox.handover.Roster;
 import io.culver.mailbox.peer.Peers;
 import io.culver.model.Release;
 import java.util.Map;
@@ -18,10 +19,20 @@ public final class OperationDispatcher {
     private final Accounts accounts;
     private final AccountDirectory directory;
     private final Peers peers;
+    private final Optional<Roster> roster;
     private final Map<OperationType, Topic> topics = new ConcurrentHashMap<>();
     private volatile BiConsumer<Operation<?, ?>, Caller> checks = (_, _) -> {};
 
     public OperationDispatcher(Accounts accounts, AccountDirectory directory, Peers peers) {
+        this(accounts, directory, peers, Optional.empty());
+    }
+
+    /**
+     * @param roster absent in a process with all roles
+     */
+    public OperationDispatcher(
+            Accounts accounts, AccountDirectory directory, Peers peers, Optional<Roster> roster) {
+        this.roster = roster;
         this.accounts = accounts;
         this.directory = directory;
         this.peers = peers;
@@ -75,6 +86,7 @@ public final class OperationDispatcher {
         String use = "'" + it.name() + "'";
         if (Release.OLDEST_NEIGHBOUR.isBefore(it.needs())) {
             peers.require(it.needs(), use);
+            roster.ifPresent(connected -> connected.require(it.needs(), use));
         } else if (!it.reads() && it.right() != Right.LOGIN && !operation.audit().isOfReading()) {
             peers.requireNoneTooOld(use);
         }
