@@ -475,8 +475,8 @@ class SharedMailboxesTest {
             strings = {
                 "BODY.PEEK[HEADER]",
                 "BODY.PEEK[1.MIME]",
-                "BINARY.PEEK[1]",
-                "BINARY.SIZE[1]",
+                "BINARY.PEEK[1]<1.5>",
+                "(BINARY.SIZE[1] BINARY.PEEK[1])",
                 "BODY.PEEK[HEADER.FIELDS (To)]",
                 "ENVELOPE"
             })
