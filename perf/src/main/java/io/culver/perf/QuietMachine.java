@@ -48,10 +48,14 @@ final class QuietMachine {
 
     /** Waits for {@link #ENOUGH} at most, as others may use the machine. */
     static void await() throws IOException, InterruptedException {
+        await(ENOUGH);
+    }
+
+    static void await(Duration most) throws IOException, InterruptedException {
         long begin = System.nanoTime();
         Ticks before = Ticks.now();
         double busy = 1;
-        while (busy > BUSY && System.nanoTime() - begin < ENOUGH.toNanos()) {
+        while (busy > BUSY && System.nanoTime() - begin < most.toNanos()) {
             Thread.sleep(PERIOD);
             Ticks now = Ticks.now();
             busy = before.busyUntil(now);

@@ -46,6 +46,9 @@ final class WaitsRun implements Measurements {
     /** The large import has this many times the messages of the other measures. */
     private static final int LARGE = 4;
 
+    /** The longest wait until the earlier imports are indexed. */
+    private static final Duration INDEXING = Duration.ofMinutes(15);
+
     /** From the start of a server until its import. */
     private static final Duration SETTLING = Duration.ofSeconds(10);
 
@@ -127,7 +130,7 @@ final class WaitsRun implements Measurements {
                 if (server instanceof CulverProcess) {
                     steps.attempt("warm-up", server.name(), () -> server.importMbox(files.get(1)));
                 }
-                QuietMachine.await();
+                QuietMachine.await(INDEXING);
                 rate(
                         "Import of %,d messages into a warm server",
                         messages, server, () -> server.importMbox(files.getLast()));
