@@ -211,7 +211,6 @@ public final class MailboxNode implements AutoCloseable {
                         core.node().peers(),
                         process.sensors().roster());
         var consent = new SupportConsent(core.mail().owners(), core.node().clock());
-
         walks = WalkTopic.of(core, process.mailbox());
         backups = BackupTopic.of(core, buckets, renewals, walks.accounts());
         objects = BucketTopic.of(core, buckets, walks.accounts().jobs());

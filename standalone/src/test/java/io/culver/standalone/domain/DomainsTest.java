@@ -236,7 +236,8 @@ class DomainsTest {
                             "front end this process: sessions 1",
                             "store embedded: responds",
                             "tasks: 0 running, 0 waiting",
-                            "version of this node: " + Version.OWN);
+                            "version of this node: " + Version.OWN,
+                            "chunk format: new");
             Eventually.eventually(() -> run("cluster status").equals(expected));
         }
     }

@@ -119,7 +119,9 @@ class ChunkFormatsTest {
             assertEquals(List.of(ZSTD), formats(site));
             assertEquals("culver-store 3", formatOf(site.data().resolve("store")));
 
+            EncryptionContract.assertSays("chunk format: old", site.must("cluster status"));
             site.must("cluster upgrade-chunks");
+            EncryptionContract.assertSays("chunk format: new", site.must("cluster status"));
             append(site);
             site.kill();
             append(site);
