@@ -20,6 +20,7 @@ final class ClusterRun implements AutoCloseable {
     private final Instant begin;
     private final List<Subject> subjects = new ArrayList<>();
     private final List<CulverSubject> culvers = new ArrayList<>();
+    private Instant end;
     private boolean hasFailed;
 
     ClusterRun(Bench bench, Results results, Instant begin) {
@@ -27,6 +28,7 @@ final class ClusterRun implements AutoCloseable {
         this.options = bench.options();
         this.results = results;
         this.begin = begin;
+        this.end = begin.plus(options.time());
     }
 
     void start(Path home, Path directory) throws IOException, InterruptedException {
@@ -100,6 +102,7 @@ final class ClusterRun implements AutoCloseable {
                     rounds.add(it, it.prepare(row));
                 }
             }
+            end = end.plus(rounds.awaitRest());
             rounds.measure(endOf(row)).forEach((server, costs) -> results.add(row, server, costs));
         }
     }
@@ -111,7 +114,7 @@ final class ClusterRun implements AutoCloseable {
                         .filter(it -> it.compareTo(row) > 0 && it.compareTo(Row.FIRST_POLL) < 0)
                         .count();
         Instant now = Instant.now();
-        return now.plus(Duration.between(now, begin.plus(options.time())).dividedBy(1 + later));
+        return now.plus(Duration.between(now, end).dividedBy(1 + later));
     }
 
     private void attempt(String name, Work.Step step) throws InterruptedException {

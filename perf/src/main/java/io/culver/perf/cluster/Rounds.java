@@ -21,6 +21,8 @@ final class Rounds implements AutoCloseable {
 
     private static final double BUSY_CORES = 0.3;
 
+    private static final Duration UNTIL_REST = Duration.ofMinutes(30);
+
     private final Ring ring;
     private final Duration length;
     private final List<Entrant> entrants = new ArrayList<>();
@@ -43,7 +45,6 @@ final class Rounds implements AutoCloseable {
      * @param end the warm-up is cut short so that the measured rounds end at about this time
      */
     Map<String, Figures> measure(Instant end) throws IOException, InterruptedException {
-        awaitRest(end);
         warmUp(end);
         for (int i = 0; i < MEASURED; i++) {
             idle();
@@ -67,12 +68,20 @@ final class Rounds implements AutoCloseable {
 
     /**
      * Waits for work that preparing has left, such as indexing: it would count as that of idling.
+     *
+     * @return how long that took
      */
-    private void awaitRest(Instant end) throws InterruptedException {
-        while (Instant.now().isBefore(end)
-                && idleCores().stream().anyMatch(it -> it.of(Figures.ALL) > BUSY_CORES)) {
+    Duration awaitRest() throws IOException, InterruptedException {
+        Instant begin = Instant.now();
+        while (idleCores().stream().anyMatch(it -> it.of(Figures.ALL) > BUSY_CORES)) {
+            if (Instant.now().isAfter(begin.plus(UNTIL_REST))) {
+                throw new IOException(
+                        "the servers are still busy after %d minutes without requests"
+                                .formatted(UNTIL_REST.toMinutes()));
+            }
             Thread.sleep(length);
         }
+        return Duration.between(begin, Instant.now());
     }
 
     private void warmUp(Instant end) throws IOException, InterruptedException {
