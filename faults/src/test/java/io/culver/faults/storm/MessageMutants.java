@@ -11,6 +11,7 @@ import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.proto.ColumnCodec;
 import io.culver.proto.IdCodec;
+import io.culver.proto.OctetsCodec;
 import io.culver.proto.UidSetCodec;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
@@ -362,10 +363,12 @@ final class MessageMutants {
         return (requests, response, _) -> {
             var copy = response.toBuilder();
             for (var content : copy.getContentsBuilderList()) {
-                ByteString own = content.getOctets();
+                ByteString own =
+                        ByteString.copyFrom(
+                                OctetsCodec.decode(content.getOctets(), content.getChunk()));
                 ByteString other = last.put(key.apply(requests.getFirst()), own);
                 if (other != null) {
-                    content.setOctets(other.concat(own).substring(0, own.size()));
+                    content.clearChunk().setOctets(other.concat(own).substring(0, own.size()));
                 }
             }
             return Optional.of(copy.build());
