@@ -251,9 +251,10 @@ final class CulverSubject implements Subject {
 
     private Work downloads() throws IOException, InterruptedException {
         makeReaders();
+        int round = options.size(1_000);
         return users.downloads(readers, Corpus.MESSAGES)
-                .inRoundsOf(options.size(1_000))
-                .limitedTo(readers.size() * Corpus.MESSAGES);
+                .inRoundsOf(round)
+                .warmingUpWithFirst(readers.size() * Corpus.MESSAGES - Rounds.MEASURED * round);
     }
 
     private Work envelopes(String account) {

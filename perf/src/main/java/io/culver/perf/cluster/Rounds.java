@@ -46,6 +46,7 @@ final class Rounds implements AutoCloseable {
      */
     Map<String, Figures> measure(Instant end) throws IOException, InterruptedException {
         warmUp(end);
+        entrants.forEach(it -> it.work.endWarmUp());
         for (int i = 0; i < MEASURED; i++) {
             idle();
         }

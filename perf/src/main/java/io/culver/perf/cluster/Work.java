@@ -22,6 +22,7 @@ final class Work implements AutoCloseable {
     private Step before = () -> {};
     private int items = 1;
     private int warmUp;
+    private int cycle = Integer.MAX_VALUE;
     private List<Closeable> connections = List.of();
 
     interface Unit {
@@ -71,6 +72,22 @@ final class Work implements AutoCloseable {
         return this;
     }
 
+    /**
+     * For a supply that is too small for a warm-up. That repeats the first units, so that the later
+     * ones are unused when it ends.
+     */
+    Work warmingUpWithFirst(int units) {
+        cycle = units;
+        return this;
+    }
+
+    void endWarmUp() {
+        if (cycle != Integer.MAX_VALUE) {
+            next.set(cycle);
+            cycle = Integer.MAX_VALUE;
+        }
+    }
+
     boolean isWarm() {
         return next.get() >= warmUp;
     }
@@ -118,7 +135,7 @@ final class Work implements AutoCloseable {
     private void serve(int client, AtomicInteger left, long end) {
         try {
             while (System.nanoTime() - end < 0 && left.getAndDecrement() > 0) {
-                unit.run(client, next.getAndIncrement());
+                unit.run(client, next.getAndIncrement() % cycle);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,0 +1,34 @@
+package io.culver.perf.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class WorkTest {
+    private static final Duration UNTIL_FULL = Duration.ofDays(1);
+
+    private final List<Integer> numbers = new ArrayList<>();
+    private final Work work = new Work(1, (_, it) -> numbers.add(it)).inRoundsOf(4);
+
+    @Test
+    void aLongWarmUpLeavesTheLaterUnitsUnused() throws Exception {
+        work.warmingUpWithFirst(3).round(UNTIL_FULL);
+        work.round(UNTIL_FULL);
+        work.endWarmUp();
+        work.round(UNTIL_FULL);
+
+        assertThat(numbers).containsExactly(0, 1, 2, 0, 1, 2, 0, 1, 3, 4, 5, 6);
+    }
+
+    @Test
+    void otherWorkCountsOnAfterItsWarmUp() throws Exception {
+        work.round(UNTIL_FULL);
+        work.endWarmUp();
+        work.round(UNTIL_FULL);
+
+        assertThat(numbers).containsExactly(0, 1, 2, 3, 4, 5, 6, 7);
+    }
+}
