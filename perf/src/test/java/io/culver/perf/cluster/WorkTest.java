@@ -1,6 +1,6 @@
 package io.culver.perf.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ class WorkTest {
         work.endWarmUp();
         work.round(UNTIL_FULL);
 
-        assertThat(numbers).containsExactly(0, 1, 2, 0, 1, 2, 0, 1, 3, 4, 5, 6);
+        assertEquals(List.of(0, 1, 2, 0, 1, 2, 0, 1, 3, 4, 5, 6), numbers);
     }
 
     @Test
@@ -29,6 +29,6 @@ class WorkTest {
         work.endWarmUp();
         work.round(UNTIL_FULL);
 
-        assertThat(numbers).containsExactly(0, 1, 2, 3, 4, 5, 6, 7);
+        assertEquals(List.of(0, 1, 2, 3, 4, 5, 6, 7), numbers);
     }
 }
