@@ -1236,7 +1236,7 @@
                 <configuration>
                   <rules>
                     <requireMavenVersion>
-                      <version>3.8.7</version>
+                      <version>3.10</version>
                     </requireMavenVersion>
                     <dependencyConvergence/>
                     <banDuplicatePomDependencyVersions/>
