@@ -62,14 +62,14 @@
     <culver.lint>all,-path</culver.lint>
 
     <angus-mail.version>2.0.5</angus-mail.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <asm.version>9.8</asm.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
     <cassandra-driver.version>4.19.4</cassandra-driver.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <error-prone.version>2.52.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <grpc.version>1.86.0</grpc.version>
     <jackson.version>2.23.0</jackson.version>
@@ -77,7 +77,7 @@
     <jspecify.version>1.0.0</jspecify.version>
     <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
-    <kotlin.version>2.2.21</kotlin.version>
+    <kotlin.version>2.5.0</kotlin.version>
     <kubernetes-client.version>8.0.0</kubernetes-client.version>
     <logback.version>1.6.8</logback.version>
     <lucene.version>10.6.0</lucene.version>
@@ -86,7 +86,7 @@
     <micronaut.version>4.10.17</micronaut.version>
     <netty-tcnative.version>2.0.86.Final</netty-tcnative.version>
     <netty.version>4.2.22.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <opentelemetry-instrumentation.version>2.29.0-alpha</opentelemetry-instrumentation.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
@@ -405,7 +405,7 @@
         <!-- Tests need only its copy of axe.min.js. -->
         <groupId>com.deque.html.axe-core</groupId>
         <artifactId>playwright</artifactId>
-        <version>4.10.2</version>
+        <version>4.11.3</version>
         <exclusions>
           <exclusion>
             <groupId>*</groupId>
@@ -928,17 +928,17 @@
         <plugin>
           <groupId>org.vafer</groupId>
           <artifactId>jdeb</artifactId>
-          <version>1.14</version>
+          <version>1.15</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>5.1.11</version>
+          <version>5.1.14</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <fork>false</fork>
             <release>${maven.compiler.release}</release>
@@ -953,7 +953,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${culver.tests.jvm} ${culver.simulation.jvm} ${culver.tests.locale}</argLine>
@@ -962,7 +962,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <argLine>${culver.tests.jvm}</argLine>
@@ -971,7 +971,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <googleJavaFormat>
@@ -996,7 +996,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
