@@ -63,8 +63,8 @@
 
     <angus-mail.version>2.0.5</angus-mail.version>
     <archunit.version>1.5.1</archunit.version>
-    <asm.version>9.8</asm.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <asm.version>9.11.1</asm.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
     <cassandra-driver.version>4.19.4</cassandra-driver.version>
@@ -72,34 +72,36 @@
     <error-prone.version>2.54.0</error-prone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <grpc.version>1.86.0</grpc.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jsoup.version>1.24.1</jsoup.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
     <kotlin.version>2.5.0</kotlin.version>
     <kubernetes-client.version>8.0.0</kubernetes-client.version>
-    <logback.version>1.6.8</logback.version>
-    <lucene.version>10.6.0</lucene.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <logback.version>1.6.10</logback.version>
+    <lucene.version>10.6.1</lucene.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <micronaut.core.version>4.10.37</micronaut.core.version>
-    <micronaut.version>4.10.17</micronaut.version>
+    <micronaut.version>4.10.21</micronaut.version>
+    <!-- The version that netty-bom names, which decides the native library. -->
     <netty-tcnative.version>2.0.86.Final</netty-tcnative.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <opentelemetry-instrumentation.version>2.29.0-alpha</opentelemetry-instrumentation.version>
+    <opentelemetry-instrumentation.version>2.32.0-alpha</opentelemetry-instrumentation.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <poi.version>5.5.1</poi.version>
     <progressbar.version>0.10.2</progressbar.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <re2j.version>1.8</re2j.version>
-    <roaringbitmap.version>1.6.29</roaringbitmap.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <re2j.version>1.9</re2j.version>
+    <roaringbitmap.version>2.0.0</roaringbitmap.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <tika.version>3.3.3</tika.version>
-    <zstd.version>1.5.7-28</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
   </properties>
 
   <dependencyManagement>
@@ -257,6 +259,13 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>io.opentelemetry.instrumentation</groupId>
         <artifactId>opentelemetry-instrumentation-bom-alpha</artifactId>
         <version>${opentelemetry-instrumentation.version}</version>
@@ -288,7 +297,7 @@
         <scope>import</scope>
       </dependency>
 
-      <!-- Micronaut's core, ahead of its platform. Remove these lines with the next update of the platform. -->
+      <!-- Micronaut's core, ahead of its platform. Remove these lines when the platform has caught up. -->
       <dependency>
         <groupId>io.micronaut</groupId>
         <artifactId>micronaut-aop</artifactId>
@@ -384,12 +393,12 @@
       <dependency>
         <groupId>io.projectreactor</groupId>
         <artifactId>reactor-core</artifactId>
-        <version>3.8.7</version>
+        <version>3.9.1</version>
       </dependency>
       <dependency>
         <groupId>org.apache.logging.log4j</groupId>
         <artifactId>log4j-api</artifactId>
-        <version>2.25.5</version>
+        <version>2.26.1</version>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>
@@ -441,7 +450,7 @@
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
-        <version>33.7.2-jre</version>
+        <version>33.8.0-jre</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -451,17 +460,17 @@
       <dependency>
         <groupId>org.apache.httpcomponents.client5</groupId>
         <artifactId>httpclient5</artifactId>
-        <version>5.6.6</version>
+        <version>5.7</version>
       </dependency>
       <dependency>
         <groupId>org.apache.httpcomponents.core5</groupId>
         <artifactId>httpcore5</artifactId>
-        <version>5.4.4</version>
+        <version>5.5.1</version>
       </dependency>
       <dependency>
         <groupId>com.standardwebhooks</groupId>
         <artifactId>standardwebhooks</artifactId>
-        <version>1.1.1</version>
+        <version>1.3.0</version>
       </dependency>
       <dependency>
         <groupId>com.maxmind.db</groupId>
@@ -471,12 +480,12 @@
       <dependency>
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
-        <version>10.11.1</version>
+        <version>10.11.2</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>
         <artifactId>oauth2-oidc-sdk</artifactId>
-        <version>11.39</version>
+        <version>11.39.1</version>
       </dependency>
       <dependency>
         <groupId>com.unboundid</groupId>
@@ -486,7 +495,7 @@
       <dependency>
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
-        <version>1.22.1</version>
+        <version>1.23.0</version>
       </dependency>
       <dependency>
         <!-- Tika requires these versions of commons-io, -codec, -lang3 and -logging; its libraries require others. -->
@@ -559,12 +568,12 @@
       <dependency>
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
-        <version>1.12</version>
+        <version>1.13</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.21.0</version>
+        <version>3.22.0</version>
       </dependency>
       <dependency>
         <groupId>org.apache.lucene</groupId>
