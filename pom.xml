@@ -92,7 +92,7 @@
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
-    <poi.version>5.5.1</poi.version>
+    <poi.version>6.0.1</poi.version>
     <progressbar.version>0.10.2</progressbar.version>
     <protobuf.version>4.37.1</protobuf.version>
     <re2j.version>1.9</re2j.version>
@@ -100,7 +100,7 @@
     <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <tika.version>3.3.3</tika.version>
+    <tika.version>4.3.0</tika.version>
     <zstd.version>1.6.0-3</zstd.version>
   </properties>
 

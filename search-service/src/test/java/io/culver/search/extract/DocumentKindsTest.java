@@ -95,6 +95,7 @@ class DocumentKindsTest {
                         SampleDocuments.zip("numbat.pdf", SampleDocuments.pdf("within")));
         assertText("a/wallaby.txt Wombat quoll inner.zip numbat.pdf within", "a.zip", archive);
         assertText("a Wombat quoll", "a.gz", SampleDocuments.gzip(SampleDocuments.octets(TEXT)));
+        assertText("a.txt Wombat quoll", "a.7z", SampleDocuments.sevenZip("a.txt", TEXT));
     }
 
     @Test

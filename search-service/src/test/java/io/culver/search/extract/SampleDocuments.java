@@ -3,10 +3,14 @@ package io.culver.search.extract;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.archivers.sevenz.SevenZArchiveEntry;
+import org.apache.commons.compress.archivers.sevenz.SevenZOutputFile;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
@@ -201,6 +205,19 @@ public final class SampleDocuments {
             }
         }
         return out.toByteArray();
+    }
+
+    /** A 7z archive with one text. */
+    public static byte[] sevenZip(String name, String text) throws IOException {
+        var out = new SeekableInMemoryByteChannel();
+        var entry = new SevenZArchiveEntry();
+        entry.setName(name);
+        try (var archive = new SevenZOutputFile(out)) {
+            archive.putArchiveEntry(entry);
+            archive.write(octets(text));
+            archive.closeArchiveEntry();
+        }
+        return Arrays.copyOf(out.array(), (int) out.size());
     }
 
     /** An archive with one highly compressed entry that begins with this text. */

@@ -33,10 +33,13 @@ import org.apache.tika.parser.microsoft.ooxml.OOXMLParser;
 import org.apache.tika.parser.microsoft.rtf.RTFParser;
 import org.apache.tika.parser.odf.FlatOpenDocumentParser;
 import org.apache.tika.parser.odf.OpenDocumentParser;
+import org.apache.tika.parser.pages.TextPolicy;
 import org.apache.tika.parser.pdf.PDFParser;
 import org.apache.tika.parser.pdf.PDFParserConfig;
 import org.apache.tika.parser.pkg.CompressorParser;
 import org.apache.tika.parser.pkg.PackageParser;
+import org.apache.tika.parser.pkg.SevenZParser;
+import org.apache.tika.parser.pkg.ZipParser;
 import org.apache.tika.parser.txt.TXTParser;
 import org.apache.tika.parser.xml.DcXMLParser;
 import org.apache.tika.sax.BodyContentHandler;
@@ -71,7 +74,9 @@ final class DocumentParser {
                     new DcXMLParser(),
                     new TXTParser(),
                     new CompressorParser(),
-                    new PackageParser());
+                    new PackageParser(),
+                    new SevenZParser(),
+                    new ZipParser());
 
     /**
      * @param charsMax the longest text; the rest is cut off
@@ -87,7 +92,7 @@ final class DocumentParser {
     DocumentText parse(DocumentHead head, Path document) throws IOException {
         var text = new StringWriter();
         var context = new ParseContext();
-        var parts = new EmbeddedDocuments(context);
+        var parts = new EmbeddedDocuments();
         context.set(Parser.class, parser);
         context.set(EmbeddedDocumentExtractor.class, parts);
         context.set(PDFParserConfig.class, pdf());
@@ -157,20 +162,14 @@ final class DocumentParser {
 
     private static PDFParserConfig pdf() {
         var config = new PDFParserConfig();
-        config.setOcrStrategy(PDFParserConfig.OCR_STRATEGY.NO_OCR);
+        config.pages().setText(TextPolicy.EXTRACT); // no OCR
         config.setExtractInlineImages(false);
         config.setMaxMainMemoryBytes(32 << 20);
         return config;
     }
 
-    /**
-     * Reads Word and PowerPoint files as streams: a document tree takes a hundred times the file's
-     * size.
-     */
     private static OfficeParserConfig office() {
         var config = new OfficeParserConfig();
-        config.setUseSAXDocxExtractor(true);
-        config.setUseSAXPptxExtractor(true);
         config.setWriteSelectHeadersInBody(true); // of Outlook messages
         return config;
     }

@@ -5,6 +5,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import org.apache.tika.extractor.ParsingEmbeddedDocumentExtractor;
+import org.apache.tika.io.TemporaryResources;
 import org.apache.tika.io.TikaInputStream;
 import org.apache.tika.metadata.Metadata;
 import org.apache.tika.parser.ParseContext;
@@ -21,42 +22,39 @@ final class EmbeddedDocuments extends ParsingEmbeddedDocumentExtractor {
     private long octets;
     private boolean areTooMany;
 
-    EmbeddedDocuments(ParseContext context) {
-        super(context);
-    }
-
     /** Whether a limit was exceeded. */
     boolean areTooMany() {
         return areTooMany;
     }
 
     @Override
-    public boolean shouldParseEmbedded(Metadata metadata) {
-        return !areTooMany && super.shouldParseEmbedded(metadata);
+    public boolean shouldParseEmbedded(Metadata metadata, ParseContext context) {
+        return !areTooMany && super.shouldParseEmbedded(metadata, context);
     }
 
     @Override
     public void parseEmbedded(
-            InputStream document, ContentHandler text, Metadata metadata, boolean isWithHtml)
+            TikaInputStream document,
+            ContentHandler text,
+            Metadata metadata,
+            ParseContext context,
+            boolean isWithHtml)
             throws SAXException, IOException {
         count++;
         if (count > SearchLimits.EMBEDDED_DOCUMENTS || depth >= SearchLimits.EMBEDDED_DEPTH) {
             throw tooMany();
         }
         depth++;
-        try {
-            super.parseEmbedded(bounded(document), text, metadata, isWithHtml);
+        try (var temporary = new TemporaryResources()) {
+            // If a library has already opened the content, it was counted when the library read it.
+            TikaInputStream bounded =
+                    document.getOpenContainer() != null
+                            ? document
+                            : TikaInputStream.get(new Counted(document), temporary, metadata);
+            super.parseEmbedded(bounded, text, metadata, context, isWithHtml);
         } finally {
             depth--;
         }
-    }
-
-    /** If a library has already opened the content, it was counted when the library read it. */
-    private InputStream bounded(InputStream document) {
-        TikaInputStream opened = TikaInputStream.cast(document);
-        return opened != null && opened.getOpenContainer() != null
-                ? document
-                : new Counted(document);
     }
 
     private IOException tooMany() {

@@ -3,11 +3,11 @@ package io.culver.search.extract.worker;
 import io.culver.mime.HtmlText;
 import io.culver.mime.TextUse;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Set;
 import org.apache.tika.config.ServiceLoader;
 import org.apache.tika.detect.AutoDetectReader;
 import org.apache.tika.exception.TikaException;
+import org.apache.tika.io.TikaInputStream;
 import org.apache.tika.metadata.Metadata;
 import org.apache.tika.mime.MediaType;
 import org.apache.tika.parser.ParseContext;
@@ -30,7 +30,7 @@ final class HtmlParser implements Parser {
 
     @Override
     public void parse(
-            InputStream html, ContentHandler handler, Metadata metadata, ParseContext context)
+            TikaInputStream html, ContentHandler handler, Metadata metadata, ParseContext context)
             throws IOException, SAXException, TikaException {
         var text = new XHTMLContentHandler(handler, metadata);
         text.startDocument();

@@ -6,7 +6,6 @@ import io.culver.mime.MarkupCharset;
 import io.culver.mime.TextUse;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UnsupportedEncodingException;
@@ -21,7 +20,6 @@ import org.apache.poi.hmef.attribute.TNEFProperty;
 import org.apache.poi.util.CodePageUtil;
 import org.apache.poi.util.LittleEndian;
 import org.apache.tika.exception.TikaException;
-import org.apache.tika.io.TemporaryResources;
 import org.apache.tika.io.TikaInputStream;
 import org.apache.tika.metadata.Metadata;
 import org.apache.tika.mime.MediaType;
@@ -56,23 +54,21 @@ final class WinmailParser implements Parser {
 
     @Override
     public void parse(
-            InputStream in, ContentHandler handler, Metadata metadata, ParseContext context)
+            TikaInputStream in, ContentHandler handler, Metadata metadata, ParseContext context)
             throws IOException, SAXException, TikaException {
-        try (var temporary = new TemporaryResources()) {
-            Path file = TikaInputStream.get(in, temporary, metadata).getPath();
-            var text = new XHTMLContentHandler(handler, metadata);
-            text.startDocument();
-            try (InputStream first = TikaInputStream.get(file);
-                    InputStream again = TikaInputStream.get(file)) {
-                text.element("p", body(new HMEFMessage(first)));
-                files.parse(
-                        again,
-                        new EmbeddedContentHandler(new BodyContentHandler(text)),
-                        metadata,
-                        context);
-            }
-            text.endDocument();
+        Path file = in.getPath();
+        var text = new XHTMLContentHandler(handler, metadata);
+        text.startDocument();
+        try (var first = TikaInputStream.get(file);
+                var again = TikaInputStream.get(file)) {
+            text.element("p", body(new HMEFMessage(first)));
+            files.parse(
+                    again,
+                    new EmbeddedContentHandler(new BodyContentHandler(text)),
+                    metadata,
+                    context);
         }
+        text.endDocument();
     }
 
     private static String body(HMEFMessage message) throws IOException {
