@@ -13,7 +13,7 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <s3proxy.version>2.9.0</s3proxy.version>
+    <s3proxy.version>4.4.0</s3proxy.version>
   </properties>
 
   <dependencies>
