@@ -30,7 +30,7 @@ final class LibcFaults {
         this.file = file;
     }
 
-    /** Compiles the library, which needs a C compiler named {@code cc}. */
+    /** Compiles the library, which needs GCC 16 as {@code cc}. */
     static LibcFaults prepare(Path folder) throws IOException, InterruptedException {
         Path source = folder.resolve("libc_faults.c");
         Path library = folder.resolve("libc_faults.so");
@@ -41,7 +41,14 @@ final class LibcFaults {
             Files.write(source, in.readAllBytes());
         }
         SystemCommands.run(
-                "cc", "-O2", "-shared", "-fPIC", "-o", library.toString(), source.toString());
+                "cc",
+                "-std=gnu23",
+                "-O2",
+                "-shared",
+                "-fPIC",
+                "-o",
+                library.toString(),
+                source.toString());
         Path file = folder.resolve("libc_faults.settings");
         Files.write(file, new byte[SIZE]);
         return new LibcFaults(library, file);

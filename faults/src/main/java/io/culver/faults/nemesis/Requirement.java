@@ -27,7 +27,7 @@ enum Requirement {
     LOOP_DEVICES(
             "root, loop devices and mkfs.ext4",
             _ -> Files.isWritable(Path.of("/dev/loop-control")) && isThere("mkfs.ext4")),
-    COMPILER("a C compiler named cc", _ -> isThere("cc")),
+    COMPILER("GCC 16 as cc", _ -> isThere("cc")),
     MEMORY_GROUPS(
             "root and memory control groups of version 1 in " + MemoryLimit.ROOT,
             _ -> Files.isWritable(MemoryLimit.ROOT.resolve("cgroup.procs")));

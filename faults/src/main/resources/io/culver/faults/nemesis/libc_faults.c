@@ -30,20 +30,20 @@ static int (*real_clock_gettime)(clockid_t, struct timespec *);
 __attribute__((constructor)) static void begin(void) {
     real_clock_gettime = (int (*)(clockid_t, struct timespec *)) dlsym(RTLD_NEXT, "clock_gettime");
     const char *address = getenv("CULVER_STORM_SOURCE");
-    if (address != NULL) {
+    if (address != nullptr) {
         inet_pton(AF_INET, address, &source);
     }
     const char *path = getenv("CULVER_FAULT_SETTINGS");
-    int file = path == NULL ? -1 : open(path, O_RDONLY | O_CLOEXEC);
+    int file = path == nullptr ? -1 : open(path, O_RDONLY | O_CLOEXEC);
     if (file >= 0) {
-        void *mapped = mmap(NULL, sizeof(struct settings), PROT_READ, MAP_SHARED, file, 0);
-        settings = mapped == MAP_FAILED ? NULL : mapped;
+        void *mapped = mmap(nullptr, sizeof(struct settings), PROT_READ, MAP_SHARED, file, 0);
+        settings = mapped == MAP_FAILED ? nullptr : mapped;
         close(file);
     }
 }
 
 static void delay(void) {
-    int64_t millis = settings == NULL ? 0 : settings->sync_delay_millis;
+    int64_t millis = settings == nullptr ? 0 : settings->sync_delay_millis;
     if (millis > 0) {
         usleep(millis * 1000);
     }
@@ -65,8 +65,8 @@ int msync(void *from, size_t length, int flags) {
 }
 
 int clock_gettime(clockid_t clock, struct timespec *now) {
-    int failed = real_clock_gettime == NULL ? syscall(SYS_clock_gettime, clock, now) : real_clock_gettime(clock, now);
-    if (!failed && clock == CLOCK_REALTIME && settings != NULL) {
+    int failed = real_clock_gettime == nullptr ? syscall(SYS_clock_gettime, clock, now) : real_clock_gettime(clock, now);
+    if (!failed && clock == CLOCK_REALTIME && settings != nullptr) {
         int64_t offset = settings->clock_offset_millis;
         now->tv_sec += offset / 1000;
         now->tv_nsec += offset % 1000 * 1000000;
@@ -93,7 +93,7 @@ int gettimeofday(struct timeval *restrict now, void *restrict zone) {
 time_t time(time_t *result) {
     struct timespec precise;
     clock_gettime(CLOCK_REALTIME, &precise);
-    if (result != NULL) {
+    if (result != nullptr) {
         *result = precise.tv_sec;
     }
     return precise.tv_sec;

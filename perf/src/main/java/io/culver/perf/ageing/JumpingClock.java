@@ -82,6 +82,7 @@ final class JumpingClock {
         LocalCommands.run(
                 List.of(
                         "cc",
+                        "-std=gnu23",
                         "-O2",
                         "-shared",
                         "-fPIC",

@@ -38,6 +38,7 @@ public final class Syncs {
         LocalCommands.run(
                 List.of(
                         "cc",
+                        "-std=gnu23",
                         "-O2",
                         "-shared",
                         "-fPIC",

@@ -14,7 +14,7 @@ static int (*system_clock)(clockid_t, struct timespec *);
 
 __attribute__((constructor)) static void load(void) {
     int state = open(STATE, O_RDONLY);
-    void *mapped = mmap(NULL, sizeof *seconds, PROT_READ, MAP_SHARED, state, 0);
+    void *mapped = mmap(nullptr, sizeof *seconds, PROT_READ, MAP_SHARED, state, 0);
     if (mapped == MAP_FAILED) {
         abort();
     }
@@ -24,7 +24,7 @@ __attribute__((constructor)) static void load(void) {
 }
 
 int clock_gettime(clockid_t clock, struct timespec *time) {
-    if (system_clock == NULL) {
+    if (system_clock == nullptr) {
         load(); /* the constructor of another library has come first */
     }
     int status = system_clock(clock, time);

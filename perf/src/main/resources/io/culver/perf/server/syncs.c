@@ -16,7 +16,7 @@ static struct {
 
 __attribute__((constructor)) static void begin(void) {
     int file = open(STATE, O_RDWR | O_CLOEXEC);
-    state = mmap(NULL, sizeof *state, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+    state = mmap(nullptr, sizeof *state, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
     if (state == MAP_FAILED) {
         abort(); /* a process that is not counted would falsify the results */
     }
