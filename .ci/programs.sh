@@ -31,17 +31,33 @@ unpack_packages() {
     PATH=$PATH:$folder/usr/sbin:$folder/usr/bin
 }
 
-# from_conda_forge PROGRAM PACKAGE: for programs that Debian 12 lacks, or has in a version that is too old.
+# create_environment FOLDER PACKAGE
+create_environment() {
+    if ! command -v micromamba >/dev/null; then
+        echo ".ci/run: tests need $2; put it on the path, or micromamba, which installs it" >&2
+        exit 1
+    fi
+    rm -rf "$1"
+    micromamba create -q -y -p "$1" -c conda-forge "$2"
+}
+
+# from_conda_forge PROGRAM PACKAGE: for programs that Debian 12 lacks.
 from_conda_forge() {
     local folder=$programs/${2%%=*}
     PATH=$PATH:$folder/bin
-    ! command -v "$1" >/dev/null || return 0
-    if ! command -v micromamba >/dev/null; then
-        echo ".ci/run: tests need $1; put it on the path, or micromamba, which installs it" >&2
-        exit 1
-    fi
-    rm -rf "$folder"
-    micromamba create -q -y -p "$folder" -c conda-forge "$2"
+    command -v "$1" >/dev/null || create_environment "$folder" "$2"
+}
+
+has_version() {
+    [[ $("$1" --version 2>/dev/null) == *[\ v]"$2".* ]]
+}
+
+# in_version PROGRAM PACKAGE VERSION: for compilers and interpreters, which must hide Debian's older ones.
+in_version() {
+    local folder=$programs/$2
+    ! has_version "$1" "$3" || return 0
+    PATH=$folder/bin:$PATH
+    has_version "$1" "$3" || create_environment "$folder" "$2=$3"
 }
 
 packages=(
@@ -71,4 +87,6 @@ from_conda_forge weed seaweedfs=4.18
 from_conda_forge kubectl kubernetes-client
 from_conda_forge helm kubernetes-helm
 from_conda_forge cargo rust
-from_conda_forge npm nodejs
+in_version cc gcc 16
+in_version node nodejs 26
+in_version python3 python "$(<.python-version)"

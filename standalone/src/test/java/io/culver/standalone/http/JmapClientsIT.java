@@ -137,6 +137,8 @@ class JmapClientsIT extends JmapFixture {
     /** Over TLS. RFC 8620 §1.7, §8.1 */
     @Test
     void jmapc(@TempDir Path folder) throws IOException, InterruptedException {
+        // Version managers such as pyenv look for this file. jmapc does not install on Python 3.15.
+        Files.copy(Path.of("../.python-version"), folder.resolve(".python-version"));
         run(
                 folder,
                 "python3 -m venv venv; venv/bin/pip install -q jmapc==0.4.0; REQUESTS_CA_BUNDLE='"
