@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Lets the buckets fail: F49 to F53. */
 final class BucketFaults {
@@ -119,16 +121,21 @@ final class BucketFaults {
                 context,
                 it -> chances.forEach(it.objects()::set),
                 it -> it.objects().heal(),
-                () ->
-                        chances.keySet().stream()
-                                .allMatch(it ->
-                                        buckets.injected().getOrDefault(it, 0L)
-                                                >= before.getOrDefault(it, 0L) + HITS));
+                () -> tooRare(chances.keySet(), before, buckets.injected()));
+    }
+
+    /** The hits of those faults that have not hit often enough. */
+    private static Map<ObjectFault, Long> tooRare(
+            Set<ObjectFault> faults, Map<ObjectFault, Long> before, Map<ObjectFault, Long> now) {
+        Map<ObjectFault, Long> hits = new TreeMap<>();
+        faults.forEach(it -> hits.put(it, now.getOrDefault(it, 0L) - before.getOrDefault(it, 0L)));
+        hits.values().removeIf(it -> it >= HITS);
+        return hits;
     }
 
     private static void during(FaultContext context, FakeS3.Transport transport)
             throws InterruptedException {
-        during(context, it -> it.set(transport), it -> it.set(FakeS3.Transport.SOUND), () -> true);
+        during(context, it -> it.set(transport), it -> it.set(FakeS3.Transport.SOUND), Map::of);
     }
 
     /** Moving resumes afterwards, so that the next fault has something to hit. */
@@ -136,15 +143,18 @@ final class BucketFaults {
             FaultContext context,
             Consumer<FakeS3> inject,
             Consumer<FakeS3> remove,
-            BooleanSupplier hasHit)
+            Supplier<Map<ObjectFault, Long>> tooRare)
             throws InterruptedException {
-        List<FakeS3> both = context.cluster().buckets().orElseThrow().both();
+        StormBuckets buckets = context.cluster().buckets().orElseThrow();
+        List<FakeS3> both = buckets.both();
         both.forEach(inject);
         try {
             context.sleep();
-            Nemesis.rest(LONGEST, () -> !hasHit.getAsBoolean());
-            if (!hasHit.getAsBoolean()) {
-                throw new IllegalStateException("a fault of the buckets has hit nothing");
+            Nemesis.rest(LONGEST, () -> !tooRare.get().isEmpty());
+            if (!tooRare.get().isEmpty()) {
+                throw new IllegalStateException(
+                        "faults of the buckets have hit too rarely: %s; 'objects move' last %s"
+                                .formatted(tooRare.get(), buckets.lastMove()));
             }
         } finally {
             both.forEach(remove);

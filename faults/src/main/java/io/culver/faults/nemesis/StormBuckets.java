@@ -11,6 +11,7 @@ import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.bucket.ObjectFault;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ final class StormBuckets implements AutoCloseable {
     private final FakeS3 first;
     private final FakeS3 second;
     private final ExecutorService movers = Executors.newVirtualThreadPerTaskExecutor();
+    private volatile String lastMove = "ended never";
 
     StormBuckets() throws IOException {
         first = new FakeS3();
@@ -55,14 +57,21 @@ final class StormBuckets implements AutoCloseable {
                             try (AdministrationClient client = administration.get()) {
                                 new OperationsClient(client.channel())
                                         .follow(new MoveObjects(List.of()), _ -> {});
-                            } catch (RuntimeException _) {
+                                lastMove = "succeeded at " + Instant.now();
+                            } catch (RuntimeException e) {
                                 // A bucket or the node has a fault.
+                                lastMove = "failed at " + Instant.now() + ": " + e;
                             }
                             FaultContext.sleep(POLL.dividedBy(MOVERS));
                         }
                         return true;
                     });
         }
+    }
+
+    /** How and when the last command has ended. */
+    String lastMove() {
+        return lastMove;
     }
 
     List<FakeS3> both() {
