@@ -88,8 +88,7 @@
     <netty-tcnative.version>2.0.86.Final</netty-tcnative.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <opentelemetry-instrumentation.version>2.32.0-alpha</opentelemetry-instrumentation.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry-instrumentation.version>2.29.0-alpha</opentelemetry-instrumentation.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <poi.version>6.0.1</poi.version>
@@ -255,13 +254,6 @@
         <groupId>org.apache.cassandra</groupId>
         <artifactId>java-driver-bom</artifactId>
         <version>${cassandra-driver.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>io.opentelemetry</groupId>
-        <artifactId>opentelemetry-bom</artifactId>
-        <version>${opentelemetry.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
