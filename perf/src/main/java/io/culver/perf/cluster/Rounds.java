@@ -77,7 +77,7 @@ final class Rounds implements AutoCloseable {
         while (idleCores().stream().anyMatch(it -> it.of(Figures.ALL) > BUSY_CORES)) {
             if (Instant.now().isAfter(begin.plus(UNTIL_REST))) {
                 throw new IOException(
-                        "the servers are still busy after %d minutes without requests"
+                        "the servers are still busy after %s minutes without requests"
                                 .formatted(UNTIL_REST.toMinutes()));
             }
             Thread.sleep(length);
