@@ -88,7 +88,7 @@ final class LoginAlarms {
                             guesses);
             raised.add(new Raised(alarm, reason));
         });
-        return raised;
+        return List.copyOf(raised);
     }
 
     /** The alarms of an account with new ones, and without those beyond the bounds. */

@@ -76,7 +76,7 @@ record ClientOffer(
         while (list.isReadable()) {
             names.add(list.readString(list.readUnsignedByte(), StandardCharsets.US_ASCII));
         }
-        return names;
+        return List.copyOf(names);
     }
 
     private static boolean hasTls13(@Nullable ByteBuf versions) {

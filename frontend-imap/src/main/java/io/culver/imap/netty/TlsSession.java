@@ -75,7 +75,7 @@ record TlsSession(SSLSession session, X509Certificate certificate) {
             for (Certificate each : session.getPeerCertificates()) {
                 chain.add(Octets.wrap(each.getEncoded()));
             }
-            return chain;
+            return List.copyOf(chain);
         } catch (SSLPeerUnverifiedException none) {
             return List.of();
         } catch (CertificateEncodingException e) {

@@ -54,7 +54,7 @@ final class Replies {
             all.subList(1, all.size() - EARLIER_MAX + 1).clear();
         }
         all.add(own.getFirst());
-        return all;
+        return List.copyOf(all);
     }
 
     private static List<String> ids(Optional<RawText> value) {

@@ -23,6 +23,7 @@ import io.culver.model.ThreadMember;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 
@@ -157,6 +158,6 @@ public final class OrderMessages {
                                             segment.modSeq(row),
                                             keysOf.apply(segment.uid(row)))));
         }
-        return candidates;
+        return Collections.unmodifiableList(candidates);
     }
 }

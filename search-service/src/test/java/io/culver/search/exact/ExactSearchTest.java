@@ -130,7 +130,7 @@ class ExactSearchTest {
         for (long i = 1; i <= MAILBOXES; i++) {
             seeds.add(i <= MAILBOXES - FRESH ? i : fresh.nextLong());
         }
-        return seeds;
+        return List.copyOf(seeds);
     }
 
     private void checkExtracted(String name, List<byte[]> mails, RandomGenerator random)

@@ -282,7 +282,7 @@ final class OperationCommand implements Callable<Integer>, Output {
             values.set(repeated, List.of(each));
             operations.add(type.with(values));
         }
-        return operations;
+        return List.copyOf(operations);
     }
 
     private List<?> values(Field field, Function<Path, StoredFile> files) {

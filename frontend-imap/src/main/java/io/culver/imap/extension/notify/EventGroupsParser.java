@@ -13,6 +13,7 @@ import io.culver.imap.protocol.UnsolicitedFetch;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.MailboxName;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -128,7 +129,7 @@ final class EventGroupsParser {
             in.close();
         }
         check(events);
-        return events;
+        return Collections.unmodifiableSet(events);
     }
 
     /** Message events require both MessageNew and MessageExpunge. RFC 5465 §5 */

@@ -132,7 +132,7 @@ public final class RecordJson {
         while (json.nextToken() != JsonToken.END_ARRAY) {
             values.add(value(field.type(), path + "[" + values.size() + "]"));
         }
-        return values;
+        return List.copyOf(values);
     }
 
     private Object value(Class<?> type, String path) throws IOException {

@@ -35,7 +35,7 @@ public final class ShareEvents {
         if (!gained.isEmpty()) {
             events.add(AccessEvent.of(Kind.SHARE_ADDED, name).with(share(entry, gained)));
         }
-        return events;
+        return List.copyOf(events);
     }
 
     /**

@@ -88,7 +88,7 @@ record RestoredFolder(MailboxName name, Optional<SpecialUse> use, AccessControlL
                 requests.add(set(it, new RightsChange.Replace(it.rights().minus(lost))));
             }
         }
-        return requests;
+        return List.copyOf(requests);
     }
 
     private Request set(AclEntry entry, RightsChange change) {

@@ -137,7 +137,7 @@ final class LostSettings {
                 .filter(it -> !it.isEmpty())
                 .ifPresent(it -> options.add("--prefix=" + it));
         form.filter(it -> !it.offersUtf8()).ifPresent(_ -> options.add("--no-utf8"));
-        return options;
+        return List.copyOf(options);
     }
 
     private static UserScripts scriptsOf(AccountState state) {
