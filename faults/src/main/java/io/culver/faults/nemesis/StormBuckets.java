@@ -11,7 +11,6 @@ import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.bucket.ObjectFault;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,13 @@ final class StormBuckets implements AutoCloseable {
     private final FakeS3 first;
     private final FakeS3 second;
     private final ExecutorService movers = Executors.newVirtualThreadPerTaskExecutor();
-    private volatile String lastMove = "ended never";
+    private volatile Move lastMove = new Move("began");
+
+    private record Move(String end, long nanos) {
+        Move(String end) {
+            this(end, System.nanoTime());
+        }
+    }
 
     StormBuckets() throws IOException {
         first = new FakeS3();
@@ -57,10 +62,10 @@ final class StormBuckets implements AutoCloseable {
                             try (AdministrationClient client = administration.get()) {
                                 new OperationsClient(client.channel())
                                         .follow(new MoveObjects(List.of()), _ -> {});
-                                lastMove = "succeeded at " + Instant.now();
+                                lastMove = new Move("succeeded");
                             } catch (RuntimeException e) {
                                 // A bucket or the node has a fault.
-                                lastMove = "failed at " + Instant.now() + ": " + e;
+                                lastMove = new Move("failed with " + e);
                             }
                             FaultContext.sleep(POLL.dividedBy(MOVERS));
                         }
@@ -71,7 +76,9 @@ final class StormBuckets implements AutoCloseable {
 
     /** How and when the last command has ended. */
     String lastMove() {
-        return lastMove;
+        Move last = lastMove;
+        long seconds = Duration.ofNanos(System.nanoTime() - last.nanos()).toSeconds();
+        return "%s, %s seconds ago".formatted(last.end(), seconds);
     }
 
     List<FakeS3> both() {
