@@ -9,7 +9,7 @@
   -->
   <groupId>io.culver</groupId>
   <artifactId>culver-testkit-cassandra</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -11,4 +11,4 @@ resources:
 images:
   - name: culver-load
     newName: registry.example.org/culver-load
-    newTag: 0.7.0
+    newTag: 0.8.0

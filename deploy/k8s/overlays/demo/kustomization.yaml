@@ -12,4 +12,4 @@ resources:
 
 images:
   - name: culver
-    newTag: 0.7.0
+    newTag: 0.8.0

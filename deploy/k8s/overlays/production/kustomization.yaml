@@ -41,4 +41,4 @@ patches:
 images:
   - name: culver
     newName: registry.example.org/culver
-    newTag: 0.7.0
+    newTag: 0.8.0

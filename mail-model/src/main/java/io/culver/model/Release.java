@@ -13,7 +13,8 @@ public enum Release {
     V0_4(0, 4),
     V0_5(0, 5),
     V0_6(0, 6),
-    V0_7(0, 7);
+    V0_7(0, 7),
+    V0_8(0, 8);
 
     /** The oldest release whose mailbox nodes work beside this one. Raise it with each release. */
     public static final Release OLDEST_NEIGHBOUR = V0_5;
