@@ -29,7 +29,7 @@ def no_room(_, you):
 
 
 def being_moved(_, you):
-    you.go(PLAIN + "/missing?account=moving@example.org")
+    you.go(PLAIN + "/timeline?account=moving@example.org")
     you.press("Undo: 5")
     you.reads("The account is being moved to another server, so nothing can be changed")
     you.press("Overview")
@@ -59,12 +59,12 @@ def another_site(trial, you):
     change = you.run("return document.querySelector('main form[method=post]').action")
     page = f"""<!DOCTYPE html><title>Another site</title>
         <main><form method="post" action="{change}"><button>Win a prize</button></form></main>
-        <iframe src="{SECURE}/missing"></iframe>
+        <iframe src="{SECURE}/timeline"></iframe>
         <script>
             const tried = promise => promise.then(response => response.type, () => 'refused');
             const outcomes = Promise.all([
                 tried(fetch('{change}', {{ method: 'POST', mode: 'no-cors', credentials: 'include' }})),
-                tried(fetch('{SECURE}/missing', {{ credentials: 'include' }})),
+                tried(fetch('{SECURE}/timeline', {{ credentials: 'include' }})),
                 tried(fetch('{SECURE}/api/v1/caller/show', {{ credentials: 'include' }}))]);
         </script>""".encode()
 
@@ -97,11 +97,11 @@ def another_site(trial, you):
 def two_people_without_script(trial, you):
     """Bob and support have the same row open."""
     you.devtools("Emulation.setScriptExecutionDisabled", value=True)
-    you.go(SECURE + "/missing")
+    you.go(SECURE + "/timeline")
     you.press("Show messages: 5")
 
     def support():
-        you.go(f"{PLAIN}/missing?account={BOB}")
+        you.go(f"{PLAIN}/timeline?account={BOB}")
         you.press("Show messages: 5")
         you.press("Undo: 5")
         you.reads("5 messages are back")
@@ -130,11 +130,11 @@ def markup_of_a_user(_, you):
     you.tick(you.run("return document.querySelector('[type=checkbox]').value"))
     you.press("Undo for the ticked")
     stays_text(you, "1 message is back", SHOWN)
-    you.open("/story?q=" + quote(MARKUP))
+    you.open("/timeline/story?q=" + quote(MARKUP))
     stays_text(you, SHOWN)
     you.press('"')
     stays_text(you, f"Arrived in {SHOWN}")
-    you.open("/past?at=" + os.environ["CONSOLE_MARKUP_TIME"])
+    you.open("/timeline/past?at=" + os.environ["CONSOLE_MARKUP_TIME"])
     stays_text(you, SHOWN)
     you.press('Restore …: "')
     stays_text(you, "1 message will come back", SHOWN)

@@ -4,7 +4,6 @@ import io.culver.http.console.frame.Assets;
 import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
-import io.culver.http.console.page.FormerPages;
 import io.culver.http.console.page.LoginPage;
 import io.culver.http.console.page.NewPasswordPage;
 import io.culver.http.console.page.Pages;
@@ -37,7 +36,6 @@ public final class Console implements Site {
         return OtherSites.protect(
                 Assets.at(request.path())
                         .filter(_ -> request.method().equals("GET"))
-                        .or(() -> FormerPages.redirect(request))
                         .orElseGet(() -> uncached(page(request))));
     }
 

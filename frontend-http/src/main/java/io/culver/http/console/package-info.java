@@ -2,8 +2,8 @@
  * The console: pages for users, support and administrators. It keeps no state, and only calls
  * operations.
  *
- * <p>Start reading at {@code Console}. Unless a request is for a static file ({@code Assets}) or
- * for a former address ({@code FormerPages}), it takes these steps:
+ * <p>Start reading at {@code Console}. Unless a request is for a static file ({@code Assets}), it
+ * takes these steps:
  *
  * <ol>
  *   <li>{@code OtherSites} refuses it if a page of another origin has sent it, unless it only

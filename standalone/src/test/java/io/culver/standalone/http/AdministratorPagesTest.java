@@ -245,7 +245,7 @@ class AdministratorPagesTest extends JmapFixture {
     @Test
     void anAccountIsOnePageAndOneRow() {
         assertSays(
-                own.get("/manage", "account", eve),
+                own.get("/account", "account", eve),
                 "Save the quota",
                 "Change the password",
                 "Rename",

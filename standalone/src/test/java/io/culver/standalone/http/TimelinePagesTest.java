@@ -129,7 +129,7 @@ class TimelinePagesTest {
         on(2, ada, "SELECT INBOX", "UID MOVE 1:8 Trash");
         on(3, ada, "SELECT INBOX", "UID MOVE 9:12 Archive");
         assertSays(
-                browser.get("/devices/undo"),
+                browser.get("/timeline"),
                 "Thunderbird (127.0.0.2)",
                 "Thunderbird (127.0.0.3)",
                 "now: 8 in Trash");
@@ -142,7 +142,7 @@ class TimelinePagesTest {
         fill(ada, "Invoices", 5);
         on(1, ada, "CREATE Tax", "SELECT Invoices", "COPY 1:5 Tax");
         empty(2, ada, "Invoices");
-        assertSays(browser.get("/missing"), "5 messages deleted from Invoices", "now: 5 in Tax");
+        assertSays(browser.get("/timeline"), "5 messages deleted from Invoices", "now: 5 in Tax");
         assertSays(
                 browser.post(
                         Browser.form(browser.get("/timeline", "q", "NO. 3"), "1 message deleted")),
