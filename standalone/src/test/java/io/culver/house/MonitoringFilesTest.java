@@ -126,8 +126,7 @@ class MonitoringFilesTest {
                         "culver_spam_failures_total",
                         // Usual while nodes change, and without harm.
                         "culver_owner_commit_lost_total",
-                        "culver_unshared_guesses_total",
-                        "imap_unshared_guesses_total"),
+                        "culver_unshared_guesses_total"),
                 unread);
     }
 }

@@ -43,8 +43,6 @@ final class ZeroCounters {
 
     private void imap() {
         meters.counter("imap_unavailable_total");
-        meters.counter(
-                "imap_unshared_guesses_total"); // stays at 0, for the dashboards that read it
         logins("imap_logins_total");
         http("jmap");
     }
