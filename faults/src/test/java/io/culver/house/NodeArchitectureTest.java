@@ -76,8 +76,6 @@ class NodeArchitectureTest {
             admin.domain.ShowDomain -> webhook.WebhookTopic
             admin.domain.ShowDomain -> webhook.domain.EventReceiver
             admin.domain.ShowDomain -> webhook.feed.Receivers
-            admin.earlier.EarlierResults -> bucket.MoveObjects
-            admin.earlier.EarlierResults -> bucket.ReturnObjects
             admin.earlier.EarlierTopic -> backup.BackupTopic
             admin.earlier.EarlierTopic -> past.PastTopic
             admin.earlier.grpc.AdministrationGrpcService -> past.history.AccountHistory
@@ -105,7 +103,7 @@ class NodeArchitectureTest {
             """;
 
     /** The length of that list. Lower it with the list; never raise it. */
-    private static final int LISTED_USES = 45;
+    private static final int LISTED_USES = 43;
 
     /** So a reader can skip the features. */
     @Test

@@ -11,15 +11,12 @@ import io.culver.node.admin.mailbox.Grantee;
 import io.culver.node.admin.mailbox.RightLetters;
 import io.culver.node.admin.mailbox.ShareMailbox;
 import io.culver.node.admin.sieve.ListRules;
-import io.culver.node.frame.api.RecordJson;
 import io.culver.node.frame.api.TextForms;
 import io.culver.node.frame.audit.AccessTrail;
 import io.culver.node.frame.audit.ShowAccessTrail;
 import io.culver.proto.mailbox.v1.AddAppPasswordRequest;
 import io.culver.proto.mailbox.v1.LoginAdministrationGrpc;
-import io.culver.proto.mailbox.v1.OperationsGrpc;
 import io.culver.proto.mailbox.v1.RevokeAppPasswordRequest;
-import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.proto.mailbox.v1.SetSecondFactorRequest;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.past.EarlierCalls;
@@ -29,8 +26,6 @@ import io.culver.transfer.grpc.AccountMoves;
 import io.culver.transfer.mail.MailExport;
 import io.culver.transfer.mailfile.ExportFormat;
 import io.culver.transfer.mailfile.MailSink;
-import io.grpc.Metadata;
-import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -316,30 +311,6 @@ class AccessHistoryTest extends JmapFixture {
                         "second_factor_on by operator",
                         "second_factor_off by operator"),
                 lines(ada));
-    }
-
-    @Test
-    void aReaderOfTheLastReleaseGetsOnlyKindsThatItKnows() {
-        api.call(root, "account app-password add", "account", ada.name(), "name", "a").ok();
-        ada.imap("SETACL INBOX eve@example.org lr");
-        var headers = new Metadata();
-        headers.put(Metadata.Key.of("culver-results", Metadata.ASCII_STRING_MARSHALLER), "2");
-        RunRequest request =
-                RunRequest.newBuilder()
-                        .setOperation("account access-history")
-                        .setArguments(RecordJson.write(show(ada)))
-                        .build();
-
-        try (AdministrationClient operator = api.server.administration().orElseThrow()) {
-            String result =
-                    OperationsGrpc.newBlockingStub(operator.channel())
-                            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-                            .run(request)
-                            .next()
-                            .getResult();
-            assertEquals(
-                    List.of("app_password_added"), JmapUser.json(result).findValuesAsText("kind"));
-        }
     }
 
     @Test

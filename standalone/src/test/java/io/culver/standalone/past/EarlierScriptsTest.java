@@ -11,14 +11,11 @@ import io.culver.node.admin.login.ListSessions;
 import io.culver.node.admin.login.StreamSessions;
 import io.culver.node.frame.api.Paged;
 import io.culver.node.frame.grpc.OperationsClient;
-import io.culver.proto.mailbox.v1.OperationsGrpc;
-import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.standalone.Commands;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What scripts, and the command lines of earlier versions, rely on. */
+/** What scripts rely on. */
 @Tag("slow")
 class EarlierScriptsTest {
     @TempDir private Path data;
@@ -168,36 +165,5 @@ class EarlierScriptsTest {
                 run("account history ada").stream()
                         .filter(it -> it.contains(" unsubscribe "))
                         .count());
-    }
-
-    /** Without the header of later command lines. */
-    private String result(String operation, String arguments) {
-        var request = RunRequest.newBuilder().setOperation(operation).setArguments(arguments);
-        var responses = OperationsGrpc.newBlockingStub(client.channel()).run(request.build());
-        String result = responses.next().getResult();
-        assertFalse(responses.hasNext());
-        return result;
-    }
-
-    @Test
-    void givesEarlierCommandLinesTheirResults() throws IOException {
-        List<String> names = addAccounts(101, "");
-        run("group add staff " + String.join(" ", names));
-        Commands.addAccount(client, "ada");
-        try (ImapClient imap = Commands.logIn(server, "ada")) {
-            imap.append("INBOX", "Subject: a\r\n\r\n".getBytes(StandardCharsets.UTF_8)).orThrow();
-        }
-        run("account uidls ada 1=one");
-
-        assertEquals("{\"names\":[\"staff\"]}", result("group list", "{}"));
-        assertEquals(
-                "{\"names\":[\"" + String.join("\",\"", names) + "\"]}",
-                result("group list", "{\"group\":\"$staff\"}"));
-        assertEquals(
-                "{\"trash\":\"30d\",\"ownTrash\":true,\"junk\":\"never\",\"ownJunk\":false}",
-                result("account expiry", "{\"account\":\"ada\",\"trash\":\"30d\"}"));
-        assertEquals(
-                "{\"kept\":1,\"listed\":[\"1=one\"]}",
-                result("account uidls", "{\"account\":\"ada\"}"));
     }
 }

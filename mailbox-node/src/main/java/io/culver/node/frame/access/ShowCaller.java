@@ -34,8 +34,7 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
      * @param withheld whether the user is an administrator, but not with this login
      * @param byLink whether the user has come by a login link
      * @param owesPassword whether the user must choose a new password before anything else
-     * @param officer whether they have the right holds, which version 0.4 could not read in the
-     *     list
+     * @param officer whether they have the right holds, which is not in the list
      */
     public record Shown(
             Optional<LoginName> name,
@@ -52,13 +51,11 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
     @Override
     public Shown run(Call<AccessTopic> on) {
         Caller caller = on.caller();
-        // The command line of 0.3 cannot read the right links.
-        Right last = caller.isOperator() ? Right.SYSTEM : Right.LINKS;
         return new Shown(
                 caller.name(),
                 caller.account().isPresent(),
                 caller.rights().stream()
-                        .filter(it -> it.compareTo(Right.TOKEN) > 0 && it.compareTo(last) <= 0)
+                        .filter(it -> it.compareTo(Right.TOKEN) > 0 && it != Right.HOLDS)
                         .sorted()
                         .toList(),
                 caller.domains().stream().sorted(Comparator.comparing(DomainName::value)).toList(),
@@ -78,6 +75,6 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
                 "%s: %s%s",
                 shown.name().map(LoginName::value).orElse("the operator"),
                 shown.rights().stream().map(TextForms::format).collect(Collectors.joining(" ")),
-                shown.officer() && shown.name().isPresent() ? " holds" : "");
+                shown.officer() ? " holds" : "");
     }
 }

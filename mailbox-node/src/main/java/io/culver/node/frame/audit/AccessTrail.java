@@ -6,7 +6,6 @@ import io.culver.mailbox.owner.LogReceiver;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.PrivateText;
 import java.net.InetSocketAddress;
@@ -60,12 +59,7 @@ public final class AccessTrail {
         ACCOUNT_COPIED,
         OPENED_BY_OTHER,
         SENDER_ADDED,
-        SENDER_REMOVED;
-
-        /** The first release that knows this kind. */
-        public Release since() {
-            return compareTo(SESSIONS_ENDED) <= 0 ? Release.V0_4 : Release.V0_5;
-        }
+        SENDER_REMOVED
     }
 
     /**
@@ -100,14 +94,7 @@ public final class AccessTrail {
     public record Repeated(long count, Instant first) {}
 
     /** The latest first. */
-    public record Steps(List<Step> changes, Optional<String> next) {
-        /** Without the kinds that a release does not know. */
-        public Steps knownTo(Release reader) {
-            return new Steps(
-                    changes.stream().filter(it -> !reader.isBefore(it.kind().since())).toList(),
-                    next);
-        }
-    }
+    public record Steps(List<Step> changes, Optional<String> next) {}
 
     private final TrailRows rows;
     private final TrailAuthors authors;

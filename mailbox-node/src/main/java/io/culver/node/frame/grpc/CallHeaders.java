@@ -1,6 +1,5 @@
 package io.culver.node.frame.grpc;
 
-import io.culver.model.Release;
 import io.culver.node.frame.api.Audit;
 import io.grpc.Metadata;
 import java.net.InetAddress;
@@ -17,10 +16,7 @@ final class CallHeaders {
     /** The address and port of the HTTP client, with a space between them. */
     static final Metadata.Key<String> CLIENT = key("culver-client");
 
-    /**
-     * The version of the results that the caller reads: 2 in release 0.4, and 3 since. See {@code
-     * EarlierResults}.
-     */
+    /** Must be 3. Without it, a node of 0.7 returns results in a form that is no longer read. */
     static final Metadata.Key<String> RESULTS = key("culver-results");
 
     private CallHeaders() {}
@@ -41,15 +37,6 @@ final class CallHeaders {
                 .map(it ->
                         new InetSocketAddress(
                                 InetAddress.ofLiteral(it[0]), Integer.parseInt(it[1])));
-    }
-
-    /** The latest release whose results the caller reads. */
-    static Release reader(Metadata headers) {
-        String version = headers.get(RESULTS);
-        if (version == null) {
-            return Release.V0_3;
-        }
-        return version.equals("2") ? Release.V0_4 : Release.V0_5;
     }
 
     static Audit announced(Metadata headers) {

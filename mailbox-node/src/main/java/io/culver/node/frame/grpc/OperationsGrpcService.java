@@ -5,9 +5,7 @@ import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.admin.domain.DomainAudit;
-import io.culver.node.admin.earlier.EarlierResults;
 import io.culver.node.admin.listing.AccountIds;
 import io.culver.node.frame.access.Access;
 import io.culver.node.frame.access.AccessTopic;
@@ -22,7 +20,6 @@ import io.culver.node.frame.api.OperationType;
 import io.culver.node.frame.api.RecordJson;
 import io.culver.node.frame.api.StoredFile;
 import io.culver.node.frame.api.StoredFiles;
-import io.culver.node.frame.audit.AccessTrail;
 import io.culver.node.frame.task.TaskTopic;
 import io.culver.proto.log.LogText;
 import io.culver.proto.mailbox.v1.DownloadRequest;
@@ -56,7 +53,6 @@ import java.util.function.Supplier;
 /** The gRPC service {@code culver.mailbox.v1.Operations}. Every operation passes through here. */
 public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBase {
     private static final Context.Key<AuditedCall> CALL = Context.key("operation");
-    private static final Context.Key<Release> READER = Context.key("reader of results");
 
     /** Of the name of an unknown operation, in an error. */
     private static final int NAME_LENGTH = 100;
@@ -130,12 +126,7 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
                                         CallHeaders.client(headers).or(() -> peer),
                                         () -> callers.apply(headers));
                         return Contexts.interceptCall(
-                                Context.current()
-                                        .withValues(
-                                                CALL, audited, READER, CallHeaders.reader(headers)),
-                                call,
-                                headers,
-                                next);
+                                Context.current().withValue(CALL, audited), call, headers, next);
                     }
                 });
     }
@@ -220,14 +211,7 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
                         out.accept(response);
                     }
                 };
-        boolean isEarlier = READER.get().isBefore(Release.V0_4) && caller.isOperator();
-        Record result =
-                isEarlier
-                        ? EarlierResults.run(operation, dispatcher, caller, progress)
-                        : dispatcher.run(operation, caller, Continuation.NONE, progress::accept);
-        if (result instanceof AccessTrail.Steps steps) {
-            result = steps.knownTo(READER.get());
-        }
+        Record result = dispatcher.run(operation, caller, Continuation.NONE, progress::accept);
         // Whom a link or a provider logs in is known only afterwards.
         if (result instanceof LogIn.LoggedIn(var token) && operation.audit().account().isEmpty()) {
             tokens.userOf(token).map(operation.audit()::withAccount).ifPresent(call::name);
