@@ -5,10 +5,8 @@ import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.login.DelayedLogins;
 import io.culver.model.login.LoginAttempt;
-import io.culver.model.login.LoginAttempt.Outcome;
 import io.culver.model.login.LoginDelay;
 import io.culver.model.login.ThrottleLimits;
-import io.culver.proto.mailbox.v1.EndAttemptRequest;
 import io.culver.proto.mailbox.v1.Guess;
 import io.culver.proto.mailbox.v1.GuessLimits;
 import io.culver.proto.mailbox.v1.HeldLogins;
@@ -89,22 +87,6 @@ public final class ThrottleCodec {
                 message.getRejected(),
                 Duration.ofMillis(message.getDelayMilliseconds()),
                 message.getFamiliar());
-    }
-
-    public static EndAttemptRequest.Outcome encode(Outcome outcome) {
-        return switch (outcome) {
-            case RIGHT -> EndAttemptRequest.Outcome.RIGHT;
-            case WRONG -> EndAttemptRequest.Outcome.WRONG;
-            case UNCHECKED -> EndAttemptRequest.Outcome.OUTCOME_UNSPECIFIED;
-        };
-    }
-
-    public static Outcome decode(EndAttemptRequest.Outcome message) {
-        return switch (message) {
-            case RIGHT -> Outcome.RIGHT;
-            case WRONG -> Outcome.WRONG;
-            case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> Outcome.UNCHECKED;
-        };
     }
 
     public static HeldLogins encode(DelayedLogins delayed) {

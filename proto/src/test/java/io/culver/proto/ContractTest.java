@@ -8,9 +8,8 @@ import io.culver.proto.mailbox.v1.AccountParts;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
 import io.culver.proto.mailbox.v1.AddToGroupRequest;
 import io.culver.proto.mailbox.v1.AppendRequest;
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
-import io.culver.proto.mailbox.v1.BeginAttemptRequest;
 import io.culver.proto.mailbox.v1.EmailStateRequest;
+import io.culver.proto.mailbox.v1.EndAttemptRequest;
 import io.culver.proto.mailbox.v1.FindIndexRequest;
 import io.culver.proto.mailbox.v1.FollowRequest;
 import io.culver.proto.mailbox.v1.GrantClaims;
@@ -19,6 +18,7 @@ import io.culver.proto.mailbox.v1.JmapUserRequest;
 import io.culver.proto.mailbox.v1.KnownDialogueRules;
 import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.ListSessionsRequest;
+import io.culver.proto.mailbox.v1.LogInRequest;
 import io.culver.proto.mailbox.v1.NodeWeight;
 import io.culver.proto.mailbox.v1.PastLogins;
 import io.culver.proto.mailbox.v1.ProbeRequest;
@@ -53,9 +53,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Nodes of different versions understand each other. {@code contract.txt} records what released
- * versions rely on; {@code -Dcontract=rewrite} adds new fields to it. Lines of released versions
- * are never removed; other lines can be deleted by hand.
+ * Processes of the last release and of this one understand each other, and stored messages of all
+ * releases can be read. {@code contract.txt} records what they rely on; {@code -Dcontract=rewrite}
+ * adds new fields to it.
+ *
+ * <p>gRPC is spoken only between Culver's own processes. So the lines of a method, and of messages
+ * that are never stored, may be deleted by hand once the last release does not use them. The number
+ * of a removed field is reserved.
  */
 class ContractTest {
     private static final Path SOURCES = Path.of("src/main/proto");
@@ -66,10 +70,10 @@ class ContractTest {
                     ProbeRequest.getDescriptor().getFile(),
                     AddAccountRequest.getDescriptor().getFile(),
                     AccountParts.getDescriptor().getFile(),
-                    BeginAttemptRequest.getDescriptor().getFile(),
+                    EndAttemptRequest.getDescriptor().getFile(),
                     SinceRequest.getDescriptor().getFile(),
                     RunJobRequest.getDescriptor().getFile(),
-                    AuthenticateRequest.getDescriptor().getFile(),
+                    LogInRequest.getDescriptor().getFile(),
                     GrantClaims.getDescriptor().getFile(),
                     AddToGroupRequest.getDescriptor().getFile(),
                     RunRequest.getDescriptor().getFile(),

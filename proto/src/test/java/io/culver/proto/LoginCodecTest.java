@@ -3,7 +3,6 @@ package io.culver.proto;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.google.protobuf.ByteString;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -14,9 +13,6 @@ import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.ThrottleLimits;
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
-import io.culver.proto.mailbox.v1.LogInRequest;
-import io.culver.proto.mailbox.v1.ScramProof;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Each kind of credential arrives as it was sent, and front ends of earlier versions are
- * understood.
- */
+/** Each kind of credential arrives as it was sent. */
 class LoginCodecTest {
     private static final LoginName ADA = new LoginName("ada");
     private static final LoginClient CLIENT =
@@ -43,28 +36,6 @@ class LoginCodecTest {
                 Credential.scram(ADA, "nonce", "n=ada,r=", Octets.copyOf(new byte[] {1, 2})));
     }
 
-    /** The request of a front end of 0.2. */
-    private static AuthenticateRequest asEarlierFrontEnd(LoginRequest login) {
-        LogInRequest now = LoginCodec.encode(login);
-        var message =
-                AuthenticateRequest.newBuilder()
-                        .setLogin(now.getLogin())
-                        .setActingFor(now.getActingFor())
-                        .setClient(now.getClient());
-        switch (now.getMethod()) {
-            case Credential.PASSWORD -> message.setPassword(now.getParts(0));
-            case Credential.TOKEN -> message.setToken(now.getParts(0));
-            case Credential.SCRAM ->
-                    message.setScram(
-                            ScramProof.newBuilder()
-                                    .setNonceBytes(now.getParts(0))
-                                    .setMessageBytes(now.getParts(1))
-                                    .setProof(now.getParts(2)));
-            default -> message.addAllCertificates(now.getPartsList());
-        }
-        return message.build();
-    }
-
     @ParameterizedTest
     @MethodSource("credentials")
     void decodesWhatItEncoded(Credential credential) {
@@ -73,8 +44,6 @@ class LoginCodecTest {
 
         var other = new LoginRequest(credential, Optional.of(new LoginName("grace")), CLIENT);
         assertEquals(other, LoginCodec.decode(LoginCodec.encode(other)));
-        assertEquals(own, AuthenticateCodec.decode(asEarlierFrontEnd(own)));
-        assertEquals(other, AuthenticateCodec.decode(asEarlierFrontEnd(other)));
 
         var throttled =
                 own.throttledAs(
@@ -97,18 +66,5 @@ class LoginCodecTest {
         assertEquals(
                 MailError.INVALID,
                 assertThrows(MailException.class, () -> LoginCodec.decode(nameless)).error());
-    }
-
-    @Test
-    void acceptsFrontEndsThatDoNotDescribeTheClient() {
-        var request =
-                AuthenticateRequest.newBuilder()
-                        .setLogin("ada")
-                        .setPassword(ByteString.copyFromUtf8("secret"))
-                        .build();
-
-        assertEquals(
-                Credential.password(ADA, Secret.of("secret")),
-                AuthenticateCodec.decode(request).credential());
     }
 }

@@ -35,7 +35,6 @@ class MethodCallersTest {
     void opensOnlyWhatARoleNeeds() {
         assertCallers(DirectoryGrpc.getLogInMethod(), ProcessRole.FRONTEND_IMAP);
         assertCallers(AdmissionGrpc.getJudgeAddressMethod(), ProcessRole.MAILBOX);
-        assertCallers(DirectoryGrpc.getAuthenticateMethod(), ProcessRole.FRONTEND_IMAP);
         assertCallers(MessagesGrpc.getReadMethod(), ProcessRole.FRONTEND_IMAP, ProcessRole.SEARCH);
         assertCallers(MessagesGrpc.getAppendMethod(), ProcessRole.FRONTEND_IMAP, ProcessRole.LMTP);
         assertCallers(DirectoryGrpc.getFindRecipientMethod(), ProcessRole.LMTP);

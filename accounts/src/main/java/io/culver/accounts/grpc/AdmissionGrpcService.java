@@ -1,12 +1,11 @@
 package io.culver.accounts.grpc;
 
 import io.culver.accounts.throttle.Throttle;
+import io.culver.model.login.LoginAttempt.Outcome;
 import io.culver.proto.ThrottleCodec;
 import io.culver.proto.mailbox.v1.AddStrangerRequest;
 import io.culver.proto.mailbox.v1.AddStrangerResponse;
 import io.culver.proto.mailbox.v1.AdmissionGrpc;
-import io.culver.proto.mailbox.v1.BeginAttemptRequest;
-import io.culver.proto.mailbox.v1.BeginAttemptResponse;
 import io.culver.proto.mailbox.v1.EndAttemptRequest;
 import io.culver.proto.mailbox.v1.EndAttemptResponse;
 import io.culver.proto.mailbox.v1.JudgeStrangerRequest;
@@ -19,8 +18,8 @@ import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 
 /**
- * The gRPC service {@code culver.mailbox.v1.Admission}: the counts of this node, for other nodes
- * and for front ends of version 0.2, and to end an attempt that has waited.
+ * The gRPC service {@code culver.mailbox.v1.Admission}: the counts of this node, for other nodes,
+ * and to end an attempt whose client has left while it waited.
  */
 public final class AdmissionGrpcService extends AdmissionGrpc.AdmissionImplBase {
     private final Throttle throttle;
@@ -30,29 +29,14 @@ public final class AdmissionGrpcService extends AdmissionGrpc.AdmissionImplBase 
     }
 
     @Override
-    public void beginAttempt(
-            BeginAttemptRequest request, StreamObserver<BeginAttemptResponse> response) {
-        var delay =
-                throttle.users()
-                        .begin(ThrottleCodec.decode(request.getGuess(), request.getLimits()));
-        Unary.answer(
-                response,
-                BeginAttemptResponse.newBuilder().setVerdict(ThrottleCodec.encode(delay)).build());
-    }
-
-    @Override
     public void endAttempt(EndAttemptRequest request, StreamObserver<EndAttemptResponse> response) {
-        boolean countsForAddress =
-                throttle.users()
-                        .end(
-                                ThrottleCodec.decode(request.getGuess(), request.getLimits()),
-                                ThrottleCodec.decode(request.getOutcome()));
-        Unary.answer(
-                response, EndAttemptResponse.newBuilder().setStranger(countsForAddress).build());
+        throttle.end(
+                ThrottleCodec.decode(request.getGuess(), request.getLimits()), Outcome.UNCHECKED);
+        Unary.answer(response, EndAttemptResponse.getDefaultInstance());
     }
 
     @Override
-    public void judgeStranger(
+    public void judgeAddress(
             JudgeStrangerRequest request, StreamObserver<JudgeStrangerResponse> response) {
         var delay =
                 throttle.addresses()
@@ -65,25 +49,13 @@ public final class AdmissionGrpcService extends AdmissionGrpc.AdmissionImplBase 
     }
 
     @Override
-    public void addStranger(
+    public void addToAddress(
             AddStrangerRequest request, StreamObserver<AddStrangerResponse> response) {
         throttle.addresses()
                 .add(
                         ThrottleCodec.address(request.getAddress()),
                         ThrottleCodec.decode(request.getLimits()));
         Unary.answer(response, AddStrangerResponse.getDefaultInstance());
-    }
-
-    @Override
-    public void judgeAddress(
-            JudgeStrangerRequest request, StreamObserver<JudgeStrangerResponse> response) {
-        judgeStranger(request, response);
-    }
-
-    @Override
-    public void addToAddress(
-            AddStrangerRequest request, StreamObserver<AddStrangerResponse> response) {
-        addStranger(request, response);
     }
 
     @Override

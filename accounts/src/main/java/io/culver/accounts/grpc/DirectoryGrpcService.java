@@ -21,7 +21,6 @@ import io.culver.model.login.Identity;
 import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginDelay;
 import io.culver.model.login.LoginRequest;
-import io.culver.proto.AuthenticateCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.LoginCodec;
 import io.culver.proto.NameCodec;
@@ -30,7 +29,6 @@ import io.culver.proto.ThrottleCodec;
 import io.culver.proto.log.LogFacts;
 import io.culver.proto.mailbox.v1.AccountIdsRequest;
 import io.culver.proto.mailbox.v1.AccountIdsResponse;
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.AuthenticateResponse;
 import io.culver.proto.mailbox.v1.BeginScramRequest;
 import io.culver.proto.mailbox.v1.BeginScramResponse;
@@ -115,12 +113,6 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
         }
         return response.setAccepted(
                 attempt.check(() -> check(login), outcome -> throttle.end(attempt, outcome)));
-    }
-
-    @Override
-    public void authenticate(
-            AuthenticateRequest request, StreamObserver<AuthenticateResponse> response) {
-        Unary.answer(response, check(AuthenticateCodec.decode(request)));
     }
 
     /** Checks the credential, and issues a grant. */

@@ -6,7 +6,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginAttempt;
-import io.culver.model.login.LoginAttempt.Outcome;
 import io.culver.model.login.LoginDelay;
 import io.culver.model.login.LoginRequest;
 import io.culver.proto.LoginCodec;
@@ -77,7 +76,6 @@ final class GrpcLogins {
                 EndAttemptRequest.newBuilder()
                         .setGuess(ThrottleCodec.encode(attempt))
                         .setLimits(ThrottleCodec.encode(attempt.limits()))
-                        .setOutcome(ThrottleCodec.encode(Outcome.UNCHECKED))
                         .build();
         var _ =
                 AdmissionGrpc.newFutureStub(nodes.ofKey(attempt.user()))

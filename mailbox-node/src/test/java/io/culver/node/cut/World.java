@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.google.protobuf.ByteString;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.contents.Upload;
+import io.culver.mailbox.grpc.RunningService;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StandbyWork;
 import io.culver.mailbox.store.Store;
@@ -38,7 +38,6 @@ import io.culver.node.feature.standby.SitePasses;
 import io.culver.node.frame.api.RecordJson;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.proto.OctetsCodec;
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.codec.MasterKeys;
@@ -318,13 +317,13 @@ final class World implements AutoCloseable {
     /** Logs in as a mail program does, and returns the grant's token. */
     Octets logIn(CutNode node, LoginName user, String password, String actingFor) {
         var request =
-                AuthenticateRequest.newBuilder()
-                        .setLogin(user.value())
-                        .setPassword(ByteString.copyFromUtf8(password))
-                        .setActingFor(actingFor);
+                RunningService.login(user.value(), password).toBuilder()
+                        .setActingFor(actingFor)
+                        .build();
         return OctetsCodec.decode(
                 DirectoryGrpc.newBlockingStub(node.forFrontEnds())
-                        .authenticate(request.build())
+                        .logIn(request)
+                        .getAccepted()
                         .getGrant()
                         .getToken());
     }

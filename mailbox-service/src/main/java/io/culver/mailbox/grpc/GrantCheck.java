@@ -42,13 +42,9 @@ public final class GrantCheck implements ServerInterceptor {
     /** What front ends may call without a grant: the methods that they need before a login. */
     static final Set<MethodDescriptor<?, ?>> WITHOUT_GRANT =
             Set.of(
-                    AdmissionGrpc.getBeginAttemptMethod(),
                     AdmissionGrpc.getEndAttemptMethod(),
-                    AdmissionGrpc.getJudgeStrangerMethod(),
-                    AdmissionGrpc.getAddStrangerMethod(),
                     DirectoryGrpc.getLogInMethod(),
                     DialoguesGrpc.getFollowMethod(),
-                    DirectoryGrpc.getAuthenticateMethod(),
                     DirectoryGrpc.getBeginScramMethod(),
                     DirectoryGrpc.getRenewMethod());
 

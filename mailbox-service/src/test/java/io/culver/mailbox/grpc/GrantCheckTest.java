@@ -20,7 +20,6 @@ import io.culver.model.login.Identity;
 import io.culver.proto.IdCodec;
 import io.culver.proto.OctetsCodec;
 import io.culver.proto.mailbox.v1.AppendRequest;
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.CatchUp;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.CreateRequest;
@@ -250,11 +249,8 @@ class GrantCheckTest {
     private Grant logIn() {
         return DirectoryGrpc.newBlockingStub(frontEnd)
                 .withDeadlineAfter(RunningService.PATIENCE)
-                .authenticate(
-                        AuthenticateRequest.newBuilder()
-                                .setLogin("ada@example.org")
-                                .setPassword(ByteString.copyFromUtf8("correct horse"))
-                                .build())
+                .logIn(RunningService.login("ada@example.org", "correct horse"))
+                .getAccepted()
                 .getGrant();
     }
 

@@ -20,13 +20,18 @@ import io.culver.model.MailException;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
 import io.culver.model.Secret;
+import io.culver.model.login.Credential;
+import io.culver.model.login.LoginClient;
+import io.culver.model.login.LoginRequest;
 import io.culver.proto.FlagCodec;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
+import io.culver.proto.LoginCodec;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.LogInRequest;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.OpenRequest;
@@ -46,6 +51,7 @@ import io.grpc.stub.BlockingClientCall;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -54,6 +60,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.function.Executable;
@@ -273,6 +280,13 @@ public class RunningService implements AutoCloseable {
         return mailboxes()
                 .open(OpenRequest.newBuilder().setAccountId(account).setName(mailbox).build())
                 .getSnapshot();
+    }
+
+    /** A login with a password, which is not throttled. */
+    public static LogInRequest login(String user, String password) {
+        var client = new LoginClient(InetAddress.getLoopbackAddress(), "", "", "");
+        var credential = Credential.password(new LoginName(user), Secret.of(password));
+        return LoginCodec.encode(new LoginRequest(credential, Optional.empty(), client));
     }
 
     public static ByteString newOp() {

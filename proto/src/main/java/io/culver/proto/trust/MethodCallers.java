@@ -16,7 +16,7 @@ public final class MethodCallers {
      */
     private static final String LIST =
             """
-            culver.mailbox.v1.Directory   | primary | frontend-imap | LogIn Authenticate BeginScram Renew
+            culver.mailbox.v1.Directory   | primary | frontend-imap | LogIn BeginScram Renew
             culver.mailbox.v1.Directory   | any     | search        | AccountIds
             culver.mailbox.v1.Directory   | primary | lmtp          | FindRecipient ExpandGroup
             culver.mailbox.v1.Submission  | primary | lmtp          | LogIn BeginScram
@@ -26,8 +26,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Weights     | any     | frontend-imap frontend-http lmtp mailbox search | Follow Leave
             culver.mailbox.v1.Probes      | any     | frontend-imap frontend-http lmtp mailbox search | Probe
             culver.mailbox.v1.Weights     | any     | mailbox       | ListMoving NameStore Preload
-            culver.mailbox.v1.Admission   | any     | frontend-imap | BeginAttempt EndAttempt
-            culver.mailbox.v1.Admission   | any     | frontend-imap | JudgeStranger AddStranger
+            culver.mailbox.v1.Admission   | any     | frontend-imap | EndAttempt
             culver.mailbox.v1.Admission   | any     | mailbox       | ListHeld Release
             culver.mailbox.v1.Admission   | any     | mailbox       | JudgeAddress AddToAddress
             culver.mailbox.v1.Dialogues   | any     | frontend-imap lmtp mailbox | Follow

@@ -3,9 +3,9 @@ package io.culver.standalone.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
-import io.culver.proto.mailbox.v1.AuthenticateResponse;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.LogInRequest;
+import io.culver.proto.mailbox.v1.LogInResponse;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.server.netty.ServiceTls;
 import io.grpc.ManagedChannel;
@@ -96,7 +96,7 @@ class HeartbeatTest {
                                     frontend.channel(ProcessRole.MAILBOX))
                             .build();
             if (answersOnce) {
-                assertEquals(AuthenticateResponse.getDefaultInstance(), call(channel));
+                assertEquals(LogInResponse.getDefaultInstance(), call(channel));
                 forwards.set(false);
             }
             var failure = assertThrows(StatusRuntimeException.class, () -> call(channel));
@@ -141,7 +141,7 @@ class HeartbeatTest {
                     GrpcServers.network(address, List.of(new Slow().bindService()), threads);
             ManagedChannel channel = channel(server.getPort());
 
-            assertEquals(AuthenticateResponse.getDefaultInstance(), call(channel));
+            assertEquals(LogInResponse.getDefaultInstance(), call(channel));
 
             channel.shutdownNow();
             server.shutdownNow().awaitTermination();
@@ -152,17 +152,16 @@ class HeartbeatTest {
         return GrpcServers.networkChannel("127.0.0.1:" + port).build();
     }
 
-    private static AuthenticateResponse call(ManagedChannel channel) {
+    private static LogInResponse call(ManagedChannel channel) {
         return DirectoryGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(DEADLINE)
-                .authenticate(AuthenticateRequest.getDefaultInstance());
+                .logIn(LogInRequest.getDefaultInstance());
     }
 
     private static final class Prompt extends DirectoryGrpc.DirectoryImplBase {
         @Override
-        public void authenticate(
-                AuthenticateRequest request, StreamObserver<AuthenticateResponse> response) {
-            response.onNext(AuthenticateResponse.getDefaultInstance());
+        public void logIn(LogInRequest request, StreamObserver<LogInResponse> response) {
+            response.onNext(LogInResponse.getDefaultInstance());
             response.onCompleted();
         }
     }
@@ -170,11 +169,10 @@ class HeartbeatTest {
     /** Answers after {@link #LONG}. */
     private static final class Slow extends DirectoryGrpc.DirectoryImplBase {
         @Override
-        public void authenticate(
-                AuthenticateRequest request, StreamObserver<AuthenticateResponse> response) {
+        public void logIn(LogInRequest request, StreamObserver<LogInResponse> response) {
             CompletableFuture.delayedExecutor(LONG.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(() -> {
-                        response.onNext(AuthenticateResponse.getDefaultInstance());
+                        response.onNext(LogInResponse.getDefaultInstance());
                         response.onCompleted();
                     });
         }

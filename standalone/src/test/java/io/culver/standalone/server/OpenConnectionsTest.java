@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
-import io.culver.proto.mailbox.v1.AuthenticateResponse;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.LogInRequest;
+import io.culver.proto.mailbox.v1.LogInResponse;
 import io.culver.proto.trust.ProcessRole;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -50,7 +50,7 @@ class OpenConnectionsTest {
     private final LoggedLines log = new LoggedLines("TEXT");
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Closers closers = new Closers();
-    private final BlockingQueue<StreamObserver<AuthenticateResponse>> arrived =
+    private final BlockingQueue<StreamObserver<LogInResponse>> arrived =
             new LinkedBlockingQueue<>();
 
     @BeforeEach
@@ -75,7 +75,7 @@ class OpenConnectionsTest {
         TrustedProcesses next = TrustedProcesses.in(folder.resolve("new"), now);
         trustBoth(cluster, next);
         ManagedChannel channel = connect(cluster);
-        Future<AuthenticateResponse> endless = beginCall(channel);
+        Future<LogInResponse> endless = beginCall(channel);
 
         moveFiles(next, cluster, renewed);
 
@@ -89,18 +89,16 @@ class OpenConnectionsTest {
         TrustedProcesses cluster = TrustedProcesses.in(folder.resolve("old"), now);
         TrustedProcesses next = TrustedProcesses.in(folder.resolve("new"), now);
         ManagedChannel channel = connect(cluster);
-        Future<AuthenticateResponse> endless = beginCall(channel);
+        Future<LogInResponse> endless = beginCall(channel);
 
         moveFiles(next, cluster, MAILBOX);
         moveFiles(next, cluster, FRONTEND_IMAP);
 
         assertEquals(Status.Code.UNAVAILABLE, failureOf(endless));
-        Future<AuthenticateResponse> again =
-                stub(channel)
-                        .withWaitForReady()
-                        .authenticate(AuthenticateRequest.getDefaultInstance());
+        Future<LogInResponse> again =
+                stub(channel).withWaitForReady().logIn(LogInRequest.getDefaultInstance());
         answer();
-        assertEquals(AuthenticateResponse.getDefaultInstance(), again.get());
+        assertEquals(LogInResponse.getDefaultInstance(), again.get());
     }
 
     /**
@@ -111,7 +109,7 @@ class OpenConnectionsTest {
     void aConnectionEndsWithItsCertificate() throws Exception {
         Instant end = Instant.now().plusSeconds(15);
         TrustedProcesses cluster = TrustedProcesses.in(folder, end.minus(Duration.ofDays(365)));
-        Future<AuthenticateResponse> endless = beginCall(connect(cluster));
+        Future<LogInResponse> endless = beginCall(connect(cluster));
 
         TrustedProcesses.in(folder, now);
 
@@ -144,9 +142,8 @@ class OpenConnectionsTest {
         var directory =
                 new DirectoryGrpc.DirectoryImplBase() {
                     @Override
-                    public void authenticate(
-                            AuthenticateRequest request,
-                            StreamObserver<AuthenticateResponse> response) {
+                    public void logIn(
+                            LogInRequest request, StreamObserver<LogInResponse> response) {
                         arrived.add(response);
                     }
                 };
@@ -166,26 +163,25 @@ class OpenConnectionsTest {
         return channel;
     }
 
-    private Future<AuthenticateResponse> beginCall(ManagedChannel channel)
-            throws InterruptedException {
-        Future<AuthenticateResponse> call = call(channel);
+    private Future<LogInResponse> beginCall(ManagedChannel channel) throws InterruptedException {
+        Future<LogInResponse> call = call(channel);
         var _ = awaitCall();
         return call;
     }
 
     private void answer() throws InterruptedException {
-        StreamObserver<AuthenticateResponse> response = awaitCall();
-        response.onNext(AuthenticateResponse.getDefaultInstance());
+        StreamObserver<LogInResponse> response = awaitCall();
+        response.onNext(LogInResponse.getDefaultInstance());
         response.onCompleted();
     }
 
-    private StreamObserver<AuthenticateResponse> awaitCall() throws InterruptedException {
+    private StreamObserver<LogInResponse> awaitCall() throws InterruptedException {
         return requireNonNull(
                 arrived.poll(DEADLINE.toSeconds(), TimeUnit.SECONDS), "no call has arrived");
     }
 
-    private static Future<AuthenticateResponse> call(ManagedChannel channel) {
-        return stub(channel).authenticate(AuthenticateRequest.getDefaultInstance());
+    private static Future<LogInResponse> call(ManagedChannel channel) {
+        return stub(channel).logIn(LogInRequest.getDefaultInstance());
     }
 
     private static DirectoryGrpc.DirectoryFutureStub stub(ManagedChannel channel) {
@@ -193,7 +189,7 @@ class OpenConnectionsTest {
                 .withDeadlineAfter(DEADLINE.toSeconds(), TimeUnit.SECONDS);
     }
 
-    private static Status.Code failureOf(Future<AuthenticateResponse> call) {
+    private static Status.Code failureOf(Future<LogInResponse> call) {
         return Status.fromThrowable(assertThrows(ExecutionException.class, call::get)).getCode();
     }
 }

@@ -3,9 +3,9 @@ package io.culver.standalone.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
-import io.culver.proto.mailbox.v1.AuthenticateResponse;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.LogInRequest;
+import io.culver.proto.mailbox.v1.LogInResponse;
 import io.culver.proto.trust.Caller;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.config.ServicesSettings;
@@ -252,7 +252,7 @@ class ServiceTlsTest {
         try {
             DirectoryGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(DEADLINE.toSeconds(), TimeUnit.SECONDS)
-                    .authenticate(AuthenticateRequest.getDefaultInstance());
+                    .logIn(LogInRequest.getDefaultInstance());
             return Status.Code.OK;
         } catch (StatusRuntimeException e) {
             return e.getStatus().getCode();
@@ -274,9 +274,8 @@ class ServiceTlsTest {
         }
 
         @Override
-        public void authenticate(
-                AuthenticateRequest request, StreamObserver<AuthenticateResponse> response) {
-            response.onNext(AuthenticateResponse.getDefaultInstance());
+        public void logIn(LogInRequest request, StreamObserver<LogInResponse> response) {
+            response.onNext(LogInResponse.getDefaultInstance());
             response.onCompleted();
         }
     }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.culver.accounts.access.Grant.Right;
@@ -17,11 +16,14 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
+import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
+import io.culver.model.login.LoginClient;
+import io.culver.model.login.LoginRequest;
 import io.culver.node.admin.account.SetPassword;
 import io.culver.proto.IdCodec;
+import io.culver.proto.LoginCodec;
 import io.culver.proto.OctetsCodec;
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.RenewRequest;
 import io.culver.proto.trust.GrantHeader;
@@ -68,6 +70,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
@@ -85,13 +88,9 @@ class StolenFrontEndIT {
     private static final Set<String> LOGINS =
             Set.of(
                     "culver.mailbox.v1.Directory/LogIn",
-                    "culver.mailbox.v1.Directory/Authenticate",
                     "culver.mailbox.v1.Directory/BeginScram",
                     "culver.mailbox.v1.Directory/Renew",
-                    "culver.mailbox.v1.Admission/BeginAttempt",
-                    "culver.mailbox.v1.Admission/EndAttempt",
-                    "culver.mailbox.v1.Admission/JudgeStranger",
-                    "culver.mailbox.v1.Admission/AddStranger");
+                    "culver.mailbox.v1.Admission/EndAttempt");
 
     private static final String ADA = "ada@example.org";
     private static final String EVE = "eve@example.org";
@@ -324,13 +323,11 @@ class StolenFrontEndIT {
         }
 
         Octets logIn(String login) {
-            var request =
-                    AuthenticateRequest.newBuilder()
-                            .setLogin(login)
-                            .setPassword(ByteString.copyFromUtf8(PASSWORD))
-                            .build();
+            var client = new LoginClient(InetAddress.getLoopbackAddress(), "", "", "");
+            var password = Credential.password(new LoginName(login), Secret.of(PASSWORD));
+            var request = LoginCodec.encode(new LoginRequest(password, Optional.empty(), client));
             var calls = DirectoryGrpc.newBlockingStub(mailbox).withDeadlineAfter(CALL);
-            return OctetsCodec.decode(calls.authenticate(request).getGrant().getToken());
+            return OctetsCodec.decode(calls.logIn(request).getAccepted().getGrant().getToken());
         }
 
         boolean canRenew(Octets token) {

@@ -3,9 +3,9 @@ package io.culver.standalone.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
-import io.culver.proto.mailbox.v1.AuthenticateResponse;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.LogInRequest;
+import io.culver.proto.mailbox.v1.LogInResponse;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -74,7 +74,7 @@ class StoppingNodeTest {
         var call = DirectoryGrpc.newBlockingStub(channel);
         return assertThrows(
                         StatusRuntimeException.class,
-                        () -> call.authenticate(AuthenticateRequest.getDefaultInstance()))
+                        () -> call.logIn(LogInRequest.getDefaultInstance()))
                 .getStatus()
                 .getCode();
     }
@@ -90,8 +90,7 @@ class StoppingNodeTest {
     /** Never answers. */
     private final class Silent extends DirectoryGrpc.DirectoryImplBase {
         @Override
-        public void authenticate(
-                AuthenticateRequest request, StreamObserver<AuthenticateResponse> response) {
+        public void logIn(LogInRequest request, StreamObserver<LogInResponse> response) {
             received.countDown();
         }
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.culver.accounts.limits.AccountLimits;
+import io.culver.mailbox.grpc.RunningService;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
@@ -13,7 +14,6 @@ import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.AccountIdsRequest;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.DeleteAccountRequest;
 import io.culver.proto.mailbox.v1.FindAccountRequest;
 import io.culver.proto.mailbox.v1.ListAccountsRequest;
@@ -182,12 +182,8 @@ class DirectoryTest {
     void anotherNodeNeedsNoHashOnceItHasRenewedASession(@TempDir Path other) throws IOException {
         delete("ada@example.org"); // each node adds this account
         running.addByCall("eve@example.org", "secret");
-        var login =
-                AuthenticateRequest.newBuilder()
-                        .setLogin("eve@example.org")
-                        .setPassword(ByteString.copyFromUtf8("secret"))
-                        .build();
-        var grant = running.directory().authenticate(login).getGrant();
+        var login = RunningService.login("eve@example.org", "secret");
+        var grant = running.directory().logIn(login).getAccepted().getGrant();
         try (var node = AdministeredService.withRealHashes(other, running.store)) {
             var hashes = node.meters.timer("culver_password_hash_seconds");
             long before = hashes.count();
@@ -198,13 +194,12 @@ class DirectoryTest {
                                     .addTokens(grant.getToken())
                                     .addReminders(grant.getReminder())
                                     .build());
-            node.directory().authenticate(login);
+            node.directory().logIn(login);
 
             assertEquals(before, hashes.count());
             setPassword("eve@example.org", "other");
             assertEquals(
-                    MailError.AUTHENTICATION_FAILED,
-                    refusal(() -> node.directory().authenticate(login)));
+                    MailError.AUTHENTICATION_FAILED, refusal(() -> node.directory().logIn(login)));
         }
     }
 
@@ -336,11 +331,8 @@ class DirectoryTest {
 
     private ByteString logIn(String login, String password) {
         return running.directory()
-                .authenticate(
-                        AuthenticateRequest.newBuilder()
-                                .setLogin(login)
-                                .setPassword(ByteString.copyFromUtf8(password))
-                                .build())
+                .logIn(RunningService.login(login, password))
+                .getAccepted()
                 .getAccountId();
     }
 

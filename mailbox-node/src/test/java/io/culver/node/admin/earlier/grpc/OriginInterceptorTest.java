@@ -3,12 +3,10 @@ package io.culver.node.admin.earlier.grpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.ByteString;
 import io.culver.mailbox.grpc.RunningService;
 import io.culver.model.MailError;
 import io.culver.model.Origin;
 import io.culver.proto.OriginCodec;
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.CreateRequest;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
@@ -59,16 +57,13 @@ class OriginInterceptorTest {
 
     /** Logs in as the session {@code granted}. Returns what sends its grant. */
     private static ClientInterceptor logIn(String user) {
-        var request =
-                AuthenticateRequest.newBuilder()
-                        .setLogin(user)
-                        .setPassword(ByteString.copyFromUtf8("correct horse"));
+        var request = RunningService.login(user, "correct horse");
         var response =
                 DirectoryGrpc.newBlockingStub(frontEnd)
                         .withInterceptors(session("granted"))
                         .withDeadlineAfter(RunningService.PATIENCE)
-                        .authenticate(request.build());
-        return header(GrantHeader.KEY, response.getGrant().getToken().toByteArray());
+                        .logIn(request);
+        return header(GrantHeader.KEY, response.getAccepted().getGrant().getToken().toByteArray());
     }
 
     private static <T> ClientInterceptor header(Metadata.Key<T> key, T value) {
