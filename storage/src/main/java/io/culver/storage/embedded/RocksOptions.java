@@ -60,6 +60,12 @@ final class RocksOptions implements AutoCloseable {
      */
     private static final int MAIL_FILES = 8;
 
+    /**
+     * The format of tables that the last release reads. RocksDB's default rises with its versions,
+     * which would end the rollback unnoticed.
+     */
+    private static final int TABLE_FORMAT = 7;
+
     /** On a small volume. */
     private static final int NEW_TABLES_MAX = 10;
 
@@ -139,6 +145,7 @@ final class RocksOptions implements AutoCloseable {
     private ColumnFamilyOptions options(long block) {
         var table =
                 new BlockBasedTableConfig()
+                        .setFormatVersion(TABLE_FORMAT)
                         .setBlockSize(block)
                         .setBlockCache(cache)
                         .setCacheIndexAndFilterBlocks(true)
