@@ -195,7 +195,7 @@ class ArchitectureTest {
     @Test
     void eachTechnologyHasOneHome() {
         home("com.datastax..", "..cassandra..");
-        home("com.nimbusds..", "..oidc..");
+        home("com.nimbusds..", "..oidc..", "io.culver.node.feature.jmap.push");
         home("org.apache.hc..", "io.culver.node.feature.webhook..");
         home("com.unboundid..", "..ldap..");
         home("org.rocksdb..", "..embedded..");

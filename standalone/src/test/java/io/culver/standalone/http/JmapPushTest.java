@@ -132,7 +132,7 @@ class JmapPushTest extends JmapFixture {
                 token.verify(
                         new ECDSAVerifier(
                                 (ECPublicKey) service.key(Base64.getUrlDecoder().decode(key)))));
-        assertEquals(List.of(service.origin()), token.getJWTClaimsSet().getAudience());
+        assertEquals(service.origin(), token.getPayload().toJSONObject().get("aud"));
         assertEquals("mailto:operator@example.org", token.getJWTClaimsSet().getSubject());
     }
 

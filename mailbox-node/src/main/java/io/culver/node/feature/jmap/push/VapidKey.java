@@ -2,6 +2,14 @@ package io.culver.node.feature.jmap.push;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.node.frame.api.RecordJson;
@@ -41,9 +49,6 @@ public final class VapidKey {
      *     credentials
      */
     public record Stored(String point, String pkcs8, Instant read) {}
-
-    /** RFC 8292 §2 */
-    public record Claims(String aud, long exp, String sub) {}
 
     /** A contact replaces those that are stored with the subscriptions. */
     public VapidKey(
@@ -99,32 +104,24 @@ public final class VapidKey {
                 + key;
     }
 
+    /** RFC 8292 §2 */
     private String token(String origin, String subject) {
-        long expires = clock.instant().plus(PushLimits.TOKEN_USE.multipliedBy(2)).getEpochSecond();
-        String claims = RecordJson.write(new Claims(origin, expires, subject));
-        String signed = base64("{\"typ\":\"JWT\",\"alg\":\"ES256\"}") + "." + base64(claims);
-        return signed + "." + signature(signed);
+        Instant expires = clock.instant().plus(PushLimits.TOKEN_USE.multipliedBy(2));
+        var header = new JWSHeader.Builder(JWSAlgorithm.ES256).type(JOSEObjectType.JWT);
+        var claims = new JWTClaimsSet.Builder().audience(origin).subject(subject).claim("exp", expires.getEpochSecond());
+        var token = new SignedJWT(header.build(), claims.build());
+        var key = new PKCS8EncodedKeySpec(Base64.getUrlDecoder().decode(stored().pkcs8));
+        try {
+            token.sign(new ECDSASigner(KeyFactory.getInstance("EC").generatePrivate(key), Curve.P_256));
+        } catch (GeneralSecurityException | JOSEException e) {
+            throw new IllegalStateException("every Java has ES256", e);
+        }
+        return token.serialize();
     }
 
     private static String origin(URI address) {
         String host = address.getHost().toLowerCase(Locale.ROOT);
         boolean hasDefaultPort = address.getPort() < 0 || address.getPort() == 443;
         return "https://" + host + (hasDefaultPort ? "" : ":" + address.getPort());
-    }
-
-    private static String base64(String json) {
-        return BASE64.encodeToString(json.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private String signature(String signed) {
-        try {
-            Signature signer = Signature.getInstance("SHA256withECDSAinP1363Format");
-            var privateKey = new PKCS8EncodedKeySpec(Base64.getUrlDecoder().decode(stored().pkcs8));
-            signer.initSign(KeyFactory.getInstance("EC").generatePrivate(privateKey));
-            signer.update(signed.getBytes(StandardCharsets.US_ASCII));
-            return BASE64.encodeToString(signer.sign());
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has ES256", e);
-        }
     }
 }
