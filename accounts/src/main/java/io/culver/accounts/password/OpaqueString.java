@@ -1,6 +1,7 @@
 package io.culver.accounts.password;
 
 import io.culver.model.Secret;
+import io.culver.model.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -39,7 +40,7 @@ public final class OpaqueString {
      * the octets as they come, and Culver up to version 0.4 read them as ISO 8859-1.
      */
     static List<Secret> hashedForms(Secret password) {
-        Secret former = normalized(utf8(password).orElseGet(() -> latin1(password)));
+        Secret former = normalized(Utf8.decode(password.reveal()).orElseGet(() -> latin1(password)));
         return Stream.of(of(password), former, password).distinct().toList();
     }
 
@@ -49,16 +50,7 @@ public final class OpaqueString {
     }
 
     private static String text(Secret password) {
-        return utf8(password).orElseGet(() -> windows(password));
-    }
-
-    private static Optional<String> utf8(Secret password) {
-        try {
-            var octets = ByteBuffer.wrap(password.reveal());
-            return Optional.of(StandardCharsets.UTF_8.newDecoder().decode(octets).toString());
-        } catch (CharacterCodingException _) {
-            return Optional.empty();
-        }
+        return Utf8.decode(password.reveal()).orElseGet(() -> windows(password));
     }
 
     private static String latin1(Secret password) {

@@ -9,6 +9,7 @@ import io.culver.http.web.Site;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Network;
+import io.culver.model.Utf8;
 import io.culver.node.frame.access.ShowCaller;
 import io.culver.node.frame.api.Field;
 import io.culver.node.frame.api.RecordJson;
@@ -191,15 +192,8 @@ public final class Api implements Site {
     }
 
     private static String text(byte[] octets) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(octets))
-                    .toString()
-                    .replaceFirst("^\uFEFF", "");
-        } catch (CharacterCodingException _) {
-            throw new MailException(MailError.INVALID, "the body is not in UTF-8");
-        }
+        return Utf8.decode(octets)
+ .orElseThrow(() -> new MailException(MailError.INVALID, "the body is not in UTF-8")).replaceFirst("^\uFEFF", "");
     }
 
     private static Response call(Route route, String arguments, OperationsClient client) {

@@ -1,5 +1,6 @@
 package io.culver.imap.wire;
 
+import io.culver.model.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -76,12 +77,6 @@ final class Characters {
         if (isAscii(octets)) {
             return Optional.of(octets);
         }
-        byte[] bytes = octets.getBytes(StandardCharsets.ISO_8859_1);
-        try {
-            var text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-            return Optional.of(text.toString());
-        } catch (CharacterCodingException notUtf8) {
-            return Optional.empty();
-        }
+        return Utf8.decode(octets.getBytes(StandardCharsets.ISO_8859_1));
     }
 }

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.culver.model.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -89,21 +90,15 @@ public final class Ijson {
 
     /** Fails with {@code notJSON}. */
     public static JsonNode read(byte[] octets) {
+        String text = Utf8.decode(octets).orElseThrow(() -> RequestError.of("notJSON", "The body is not UTF-8"));
         try {
-            JsonNode root =
-                    MAPPER.readTree(
-                            StandardCharsets.UTF_8
-                                    .newDecoder()
-                                    .decode(ByteBuffer.wrap(octets))
-                                    .toString());
+            JsonNode root = MAPPER.readTree(text);
             if (root.isMissingNode() || !isClean(root)) {
                 throw RequestError.of(
                         "notJSON",
                         "The body is empty, or has a character or number that I-JSON forbids");
             }
             return root;
-        } catch (CharacterCodingException _) {
-            throw RequestError.of("notJSON", "The body is not UTF-8");
         } catch (JsonProcessingException wrong) {
             throw RequestError.of("notJSON", wrong.getOriginalMessage());
         }

@@ -4,6 +4,7 @@ import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.protocol.DataDecoder;
 import io.culver.lmtp.protocol.RefusedException;
 import io.culver.lmtp.protocol.Reply;
+import io.culver.model.Utf8;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -77,11 +78,7 @@ final class SessionInput {
     }
 
     private static String text(byte[] line) {
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(line)).toString();
-        } catch (CharacterCodingException e) {
-            return new String(line, LEGACY);
-        }
+        return Utf8.decode(line).orElseGet(() -> new String(line, LEGACY));
     }
 
     /** Reads the message that follows DATA. */

@@ -1,5 +1,6 @@
 package io.culver.search.extract.wire;
 
+import io.culver.model.Utf8;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -64,10 +65,6 @@ public record DocumentText(String text, Optional<SkipReason> skipped) {
         if (octets.length < length) {
             throw new StreamCorruptedException("response is incomplete");
         }
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(octets)).toString();
-        } catch (CharacterCodingException e) {
-            throw new StreamCorruptedException("response is not UTF-8");
-        }
+        return Utf8.decode(octets).orElseThrow(() -> new StreamCorruptedException("response is not UTF-8"));
     }
 }

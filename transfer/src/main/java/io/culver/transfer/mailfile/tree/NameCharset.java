@@ -1,5 +1,6 @@
 package io.culver.transfer.mailfile.tree;
 
+import io.culver.model.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -26,13 +27,13 @@ public final class NameCharset {
     }
 
     String decode(byte[] name, Charset usual) {
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(name)).toString();
-        } catch (CharacterCodingException _) {
-            if (given.isEmpty()) {
-                guessed = Optional.of(usual);
-            }
-            return new String(name, given.orElse(usual));
+        return Utf8.decode(name).orElseGet(() -> inCodePage(name, usual));
+    }
+
+    private String inCodePage(byte[] name, Charset usual) {
+        if (given.isEmpty()) {
+            guessed = Optional.of(usual);
         }
+        return new String(name, given.orElse(usual));
     }
 }
