@@ -119,7 +119,7 @@ class DocumentsTest {
         assertEquals(List.of(), dead);
     }
 
-    /** The alerts and help texts of released versions print these. */
+    /** The alerts and help texts of the last release print these. */
     @Test
     void linksOfEarlierVersionsHaveTargets() {
         Path readme = tree.root().resolve("README.md");
@@ -127,10 +127,6 @@ class DocumentsTest {
                 SourceTree.lines(tree.root().resolve("house/src/test/resources/earlier-links.txt"));
         assertFalse(links.isEmpty());
         assertEquals(List.of(), links.stream().filter(it -> !isAlive(readme, it)).toList());
-    }
-
-    private static boolean onlyPointsElsewhere(Path page) {
-        return SourceTree.lines(page).getFirst().equals("# This page has moved");
     }
 
     @Test
@@ -153,7 +149,6 @@ class DocumentsTest {
                                 file.startsWith(docs)
                                         && !file.equals(index)
                                         && !listed.contains(file))
-                        .filter(file -> !onlyPointsElsewhere(file))
                         .map(tree::name)
                         .filter(name -> !name.matches("docs/(adr|reference/commands)/.*"))
                         .toList();
