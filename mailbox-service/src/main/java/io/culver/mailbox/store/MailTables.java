@@ -118,7 +118,7 @@ public final class MailTables {
                             "log_position",
                             List.of("LOG_POSITION"),
                             new Bound(
-                                    "a 1,024th of the accounts that the spam filter, a standby or a receiver of 0.3 awaits",
+                                    "a 1,024th of the accounts with news for a reader that has positions of its own",
                                     "about 64; then merged"),
                             Fate.ofAccount(
                                     SHIPPED,

@@ -20,7 +20,7 @@ public final class TransferSections {
                     Section.ACCOUNT_ID,
                     "the server that the account follows, with its password",
                     new Bound(
-                            "those written beside a node of 0.3",
+                            "those stored without a hash",
                             "the same; only `account open --all` reads them"),
                     Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL)
                             .onRename("old name"));

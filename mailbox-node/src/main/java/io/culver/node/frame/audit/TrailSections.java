@@ -28,7 +28,7 @@ public final class TrailSections {
             new Section(
                     "access-XYZ",
                     Section.ACCOUNT_ID,
-                    "the history of access that 0.4 wrote",
+                    "the history of access, in its first format",
                     Bound.readByName("N / 4,096"),
                     Fate.ofAccount(SHIPPED, CARRIED, EXPORTED, SKIPPED, Erasure.WITH_MAIL));
 

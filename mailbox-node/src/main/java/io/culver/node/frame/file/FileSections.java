@@ -18,8 +18,7 @@ public final class FileSections {
                     "file",
                     "SHA-256 of the file's key",
                     "as in `file/HASH`",
-                    new Bound(
-                            "those written beside a node of 0.3", "the same; no upload reads them"),
+                    new Bound("those stored without a hash", "the same; no upload reads them"),
                     Fate.ofInstallation(LOCAL, SKIPPED, Erasure.byTopic("after two days"))
                             .onRename("old name"));
 

@@ -18,7 +18,7 @@ public final class EventSections {
                     "receiver",
                     "name and domain",
                     "a receiver with positions of its own, as in `receivers.proto`",
-                    new Bound("100, added by or beside a node of 0.3", "those that were removed"),
+                    new Bound("100", "those that were removed"),
                     Fate.ofDomain(SHIPPED, AS_SETTING, Erasure.byTopic("by `domain remove`")));
 
     public static final Section RECEIVERS =
