@@ -6,7 +6,7 @@ image:
   # Empty for the chart's version.
   tag: ""
 
-# The name that mail programs connect to, and the ClusterIssuer of cert-manager for its certificate. The issuer must solve DNS-01.
+# The name that mail clients connect to, and the ClusterIssuer of cert-manager for its certificate. The issuer must solve DNS-01.
 # Without an issuer, you create the secrets of all certificates yourself.
 host: ""
 issuer: ""

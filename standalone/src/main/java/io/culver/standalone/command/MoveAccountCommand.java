@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
         name = "move",
         description = {
             "Moves accounts with everything they have to another running Culver, such as one that"
-                    + " stores mail in Cassandra. Mail programs go on there and load nothing again.",
+                    + " stores mail in Cassandra. Mail clients go on there and load nothing again.",
             "Users can go on working until all messages are copied. Then the account accepts no"
                     + " more changes here, but can still be read until you delete it.",
             "If the command fails or is interrupted, run it again."
@@ -47,7 +47,7 @@ final class MoveAccountCommand implements Callable<Integer> {
     @Option(
             names = "--cancel",
             description =
-                    "Makes accounts accept changes here again. Only if users do not use them elsewhere. Mail programs load their mail anew.")
+                    "Makes accounts accept changes here again. Only if users do not use them elsewhere. Mail clients load their mail anew.")
     private boolean isCancellation;
 
     @Mixin private ArrivalOptions arrival = new ArrivalOptions();

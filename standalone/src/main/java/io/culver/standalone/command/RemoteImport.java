@@ -91,7 +91,7 @@ final class RemoteImport {
     @Option(
             names = "--keep-uids",
             description =
-                    "Makes new accounts equal to those there, with all their numbers, so that mail programs load nothing anew. Nobody can use them until 'account open'.")
+                    "Makes new accounts equal to those there, with all their numbers, so that mail clients load nothing anew. Nobody can use them until 'account open'.")
     private boolean keepsUids;
 
     @Option(

@@ -67,7 +67,7 @@ final class ServerOptions {
             names = "--sieve-port",
             paramLabel = "N",
             description =
-                    "Lets mail programs manage Sieve scripts by ManageSieve on this port; 0 picks a"
+                    "Lets mail clients manage Sieve scripts by ManageSieve on this port; 0 picks a"
                             + " free one.")
     @Nullable Integer sievePort;
 

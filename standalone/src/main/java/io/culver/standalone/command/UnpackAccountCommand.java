@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
         name = "unpack",
         description = {
             "Restores an account from a file that pack has written, here or elsewhere.",
-            "Fails if the account exists, or another one has one of its names. Mail programs load its mail anew."
+            "Fails if the account exists, or another one has one of its names. Mail clients load its mail anew."
         })
 final class UnpackAccountCommand implements Callable<Integer> {
 

@@ -134,7 +134,7 @@ class ClusterPageTest {
                         "search : 1 of 2",
                         "Lost: search-1",
                         "mailbox node b:7143 needs 1.5 s to the store",
-                        "It is passed over",
+                        "It is ejected",
                         "lmtp-x connected lmtp",
                         "f1 ready 1,200 sessions",
                         "m1 ready",

@@ -19,7 +19,7 @@ import java.util.Optional;
         name = "account names",
         right = Right.ACCOUNTS,
         text = {
-            "Shows or sets how mail programs see the names of an account's mailboxes.",
+            "Shows or sets how mail clients see the names of an account's mailboxes.",
             "A new form replaces the whole earlier one, from the next login on."
         })
 public record ChangeNameForm(

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
         task = true,
         reportsProgress = true,
         text = {
-            "Makes mail programs load all mail of accounts anew, after a backup was restored.",
+            "Makes mail clients load all mail of accounts anew, after a backup was restored.",
             "Gives every mailbox a new UIDVALIDITY. Messages keep their flags and dates.",
             "With --all, it also declares a restored backup the original: webhooks, spam filter and waiting tasks go on."
         })

@@ -14,7 +14,7 @@ import io.culver.node.frame.api.Right;
         audit = "set-loss-notices",
         right = Right.ACCOUNTS,
         text = {
-            "Sets whether an account gets a message when mail programs have deleted much of its mail.",
+            "Sets whether an account gets a message when mail clients have deleted much of its mail.",
             "Turn it off where a program reads the INBOX. The timeline offers the undo either way."
         })
 public record SetLossNotices(

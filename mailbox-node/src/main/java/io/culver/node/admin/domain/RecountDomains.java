@@ -18,7 +18,7 @@ import java.util.function.Consumer;
         task = true,
         text = {
             "Indexes and counts the accounts of domains anew.",
-            "Needed after a backup of a cluster was restored, an earlier version has changed accounts, or the default domain has changed. While a domain with limits is counted, it takes no further account or storage."
+            "Needed after a backup of a cluster was restored, or the default domain has changed. While a domain with limits is counted, it takes no further account or storage."
         })
 public record RecountDomains(
         @Argument(label = "DOMAIN", text = "Only this domain.") Optional<DomainName> domain)

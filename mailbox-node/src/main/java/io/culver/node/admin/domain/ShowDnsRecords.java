@@ -25,14 +25,14 @@ import java.util.stream.Stream;
         right = Right.LOOKUP,
         reads = true,
         text =
-                "Prints the DNS records by which mail programs find the servers of a domain, as lines of a zone file.")
+                "Prints the DNS records by which mail clients find the servers of a domain, as lines of a zone file.")
 public record ShowDnsRecords(
         @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain,
         @Argument(
                         option = "--mx",
                         label = "HOST",
                         text =
-                                "Your MTA's name, in a domain of your own. Programs then find the servers by the MX and SRV records, so DOMAIN needs no certificate.")
+                                "Your MTA's name, in a domain of your own. Mail clients then find the servers by the MX and SRV records, so DOMAIN needs no certificate.")
                 Optional<DomainName> mx)
         implements Operation<DomainTopic, ShowDnsRecords.Zone> {
     private static final int HTTPS = 443;

@@ -19,7 +19,7 @@ import java.util.Optional;
         right = Right.LOGIN,
         reads = true,
         isForConsole = true,
-        text = "Returns the servers that mail programs use for an address.")
+        text = "Returns the servers that mail clients use for an address.")
 public record ShowServers(
         @Argument(text = "An address, or a name in the default domain.") String address)
         implements Operation<DomainTopic, ShowServers.Shown> {

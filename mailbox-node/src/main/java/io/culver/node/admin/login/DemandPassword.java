@@ -19,7 +19,7 @@ import io.culver.node.frame.api.Right;
         right = Right.ACCOUNTS,
         text = {
             "Demands a new password: the console serves the user only after they have chosen one.",
-            "Mail programs keep working with the present one. A password that you set does not meet the demand."
+            "Mail clients keep working with the present one. A password that you set does not meet the demand."
         })
 public record DemandPassword(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,

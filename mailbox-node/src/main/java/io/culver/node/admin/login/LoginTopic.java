@@ -59,7 +59,7 @@ public record LoginTopic(
                             ShowSecondFactor.class),
                     Map.of(
                             "account app-password",
-                            "Adds, lists and revokes app passwords: one for each program or device of a user.%n"
+                            "Adds, lists and revokes app passwords: one for each mail client or device of a user.%n"
                                     + "They work like the account's password, also if it needs a second factor.",
                             "account demand",
                             "Sets and shows what a user must do at the next login to the console.",

@@ -24,7 +24,7 @@ import java.util.Optional;
         right = Right.ACCOUNTS,
         text = {
             "Sets whether the account's password alone is enough to log in.",
-            "If it is not, mail programs need app passwords or access tokens."
+            "If it is not, mail clients need app passwords or access tokens."
         })
 public record SetSecondFactor(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,

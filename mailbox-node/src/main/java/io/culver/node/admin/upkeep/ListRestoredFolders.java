@@ -37,8 +37,8 @@ import java.util.stream.LongStream;
         task = true,
         reportsProgress = true,
         text = {
-            "Lists folders in which a JMAP program would delete the originals, too.",
-            "Versions up to 0.4 restored mail into such folders; IMAP's COPY makes them, too. The exit code is 1 if there are any."
+            "Lists folders in which a JMAP client would delete the originals, too.",
+            "Such folders come from IMAP's COPY, or from a restore long ago. The exit code is 1 if there are any."
         })
 public record ListRestoredFolders(
         @Argument(label = "NAME", text = ChosenAccounts.NAME) Optional<LoginName> account,

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
         atStandby = true,
         text = {
             "Brings all mail back from the bucket into the store, which needs room for it.",
-            "Afterwards no bucket is needed, and earlier versions start again. Nothing moves until 'culver objects move'."
+            "Afterwards no bucket is needed. Nothing moves until 'culver objects move'."
         })
 public record ReturnObjects()
         implements Operation.WithProgress<BucketTopic, ReturnObjects.Returned> {

@@ -19,7 +19,7 @@ import io.culver.node.frame.api.WrongUsage;
         atStandby = true,
         text = {
             "Adds a standby, and prints its invitation. Whoever has that can read all mail.",
-            "For the same name again, it revokes the earlier invitation and its standby. Version 0.3 refuses the store afterwards.",
+            "For the same name again, it revokes the earlier invitation and its standby.",
             "At a former primary, the invitation is for 'site rescue'."
         })
 public record AddSite(@Argument(label = "NAME", text = "Any name for the standby.") String name)

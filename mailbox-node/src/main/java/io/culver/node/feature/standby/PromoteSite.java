@@ -26,7 +26,7 @@ public record PromoteSite(
         @Argument(
                         option = "--resync",
                         text =
-                                "With --force: makes mail programs load all mail anew, for when no rescue will follow.")
+                                "With --force: makes mail clients load all mail anew, for when no rescue will follow.")
                 boolean resync)
         implements Operation<StandbyTopic, SiteStatus> {
     public PromoteSite {

@@ -56,7 +56,7 @@ public record MoveAccounts(
         @Argument(
                         option = "--cancel",
                         text =
-                                "Makes accounts accept changes here again. Only if users do not use them elsewhere. Mail programs load their mail anew.")
+                                "Makes accounts accept changes here again. Only if users do not use them elsewhere. Mail clients load their mail anew.")
                 boolean cancel,
         @Argument(option = "--replace", text = AccountMoves.Terms.REPLACE) boolean replace,
         @Argument(option = "--keep-rights", text = AccountMoves.Terms.KEEP_RIGHTS)

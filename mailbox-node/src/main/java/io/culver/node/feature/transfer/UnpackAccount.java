@@ -29,7 +29,7 @@ import java.util.function.LongConsumer;
         task = true,
         text = {
             "Restores an account from a file that pack has written, here or elsewhere.",
-            "Fails if the account exists, or another one has one of its names. Mail programs load its mail anew.",
+            "Fails if the account exists, or another one has one of its names. Mail clients load its mail anew.",
             "If it is interrupted, repeat it: a deleted account that it has begun to replace cannot be undeleted."
         })
 public record UnpackAccount(
