@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.culver.faults.storm.StormClock;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
-import io.culver.model.NewAccount;
 import io.culver.perf.service.AccountUpload;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.net.LmtpClient;
@@ -22,8 +21,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -95,14 +92,11 @@ class DeliveryIT {
             var upload =
                     new AccountUpload(
                             client,
-                            (_, account, reason) -> {
+                            (account, reason) -> {
                                 throw new IllegalStateException(account + ": " + reason);
                             });
             for (int i = 0; i < ACCOUNTS; i++) {
-                var noPassword = new NewAccount.Credential.Hash("*");
-                upload.add(
-                        i,
-                        new NewAccount(new LoginName(address(i)), Set.of(), noPassword, Map.of()));
+                upload.addWithHash(address(i), "*");
             }
             upload.flush();
         }

@@ -4,8 +4,6 @@ import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.NewAccount;
-import io.culver.model.Secret;
 import io.culver.node.admin.account.DeleteAccount;
 import io.culver.node.admin.listing.ListAccounts;
 import io.culver.node.frame.api.Pages;
@@ -16,9 +14,7 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -88,7 +84,7 @@ final class LoadAccounts {
         var upload =
                 new AccountUpload(
                         client,
-                        (_, account, reason) -> {
+                        (account, reason) -> {
                             throw new CannotRun(
                                     "the account " + account + " was refused: " + reason);
                         });
@@ -97,9 +93,7 @@ final class LoadAccounts {
                 return;
             }
             Login login = key.login(i);
-            var password = new NewAccount.Credential.Password(Secret.of(login.password()));
-            upload.add(
-                    i, new NewAccount(new LoginName(login.name()), Set.of(), password, Map.of()));
+            upload.addWithPassword(login.name(), login.password());
             onMade.run();
         }
         upload.flush();

@@ -1,13 +1,9 @@
 package io.culver.perf.server;
 
-import io.culver.model.LoginName;
-import io.culver.model.NewAccount;
 import io.culver.perf.service.AccountUpload;
 import io.culver.standalone.administration.AdministrationClient;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
 /** Adds many accounts to a running server. */
 final class AccountUploads {
@@ -23,13 +19,10 @@ final class AccountUploads {
             var upload =
                     new AccountUpload(
                             client,
-                            (_, account, reason) -> {
+                            (account, reason) -> {
                                 throw new IllegalStateException(account + ": " + reason);
                             });
-            var password = new NewAccount.Credential.Hash(passwordHash);
-            for (String name : names) {
-                upload.add(0, new NewAccount(new LoginName(name), Set.of(), password, Map.of()));
-            }
+            names.forEach(name -> upload.addWithHash(name, passwordHash));
             upload.flush();
         }
     }

@@ -1,35 +1,31 @@
 package io.culver.perf.service;
 
-import io.culver.model.NewAccount;
-import io.culver.proto.NewAccountCodec;
-import io.culver.proto.client.ServiceCalls;
-import io.culver.proto.mailbox.v1.AddAccountsRequest;
-import io.culver.proto.mailbox.v1.AddAccountsResponse;
-import io.culver.proto.mailbox.v1.AdministrationGrpc;
+import io.culver.node.admin.account.AddAccounts;
+import io.culver.node.frame.api.StoredFile;
+import io.culver.node.frame.file.DeleteFile;
 import io.culver.standalone.administration.AdministrationClient;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Adds many accounts, by a call that earlier versions have, too. */
+/** Adds many accounts, as {@code account add --from} does. Existing ones stay as they are. */
 public final class AccountUpload {
-    /**
-     * As many as the service adds at once: a busy one hashes their passwords within the deadline.
-     */
-    private static final int PER_CALL = 100;
+    /** As many as the service adds at once. So a caller can stop soon. */
+    private static final int PER_FILE = 100;
 
     private final AdministrationClient client;
     private final Refusals refusals;
-    private final List<Waiting> waiting = new ArrayList<>();
-    private int added;
-    private int existed;
+    private final List<String> waiting = new ArrayList<>();
 
-    /** Receives the accounts that the service refused, with their lines in the file. */
+    /** Receives the accounts that the service refused. */
     @FunctionalInterface
     public interface Refusals {
-        void refused(long line, String account, String reason);
+        void refused(String account, String reason);
     }
-
-    private record Waiting(long line, NewAccount account) {}
 
     public AccountUpload(AdministrationClient client, Refusals refusals) {
         this.client = client;
@@ -37,46 +33,47 @@ public final class AccountUpload {
     }
 
     /** Adds an account. It is sent when enough accounts are waiting, or by {@link #flush}. */
-    public void add(long line, NewAccount account) {
-        waiting.add(new Waiting(line, account));
-        if (waiting.size() == PER_CALL) {
+    public void addWithPassword(String name, String password) {
+        add(name, password, "");
+    }
+
+    /** The same with a hash, or with {@code *} for no password. */
+    public void addWithHash(String name, String hash) {
+        add(name, "", hash);
+    }
+
+    private void add(String name, String password, String hash) {
+        waiting.add(String.join(",", quoted(name), quoted(password), quoted(hash)));
+        if (waiting.size() == PER_FILE) {
             flush();
         }
     }
 
+    private static String quoted(String cell) {
+        return '"' + cell.replace("\"", "\"\"") + '"';
+    }
+
     /** Sends the accounts that have not been sent yet. */
     public void flush() {
-        var request = AddAccountsRequest.newBuilder();
-        waiting.forEach(it -> request.addAccounts(NewAccountCodec.encode(it.account)));
-        AddAccountsResponse response =
-                ServiceCalls.change(() -> calls().addAccounts(request.build()));
-        for (int i = 0; i < waiting.size(); i++) {
-            count(waiting.get(i), response.getResults(i));
+        if (waiting.isEmpty()) {
+            return;
         }
+        StoredFile file = upload("account,password,hash\n" + String.join("\n", waiting));
         waiting.clear();
+        AddAccounts.Added added = client.run(AddAccounts.of(file, Optional.empty(), false));
+        client.run(new DeleteFile(file.value())); // a caller may have only 100 files
+        added.file()
+                .orElseThrow()
+                .refusals()
+                .forEach(it -> refusals.refused(it.name(), it.reason()));
     }
 
-    private void count(Waiting sent, AddAccountsResponse.Result result) {
-        switch (result.getKind()) {
-            case ADDED -> added++;
-            case EXISTED -> existed++;
-            case REFUSED, KIND_UNSPECIFIED, UNRECOGNIZED ->
-                    refusals.refused(sent.line, sent.account.login().value(), result.getReason());
+    private StoredFile upload(String csv) {
+        var octets = new ByteArrayInputStream(csv.getBytes(StandardCharsets.UTF_8));
+        try {
+            return client.operations().upload("accounts.csv", octets);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-    }
-
-    private AdministrationGrpc.AdministrationBlockingStub calls() {
-        return AdministrationGrpc.newBlockingStub(client.channel())
-                .withDeadlineAfter(ServiceCalls.UPLOAD);
-    }
-
-    /** The number of accounts that were added. */
-    public int added() {
-        return added;
-    }
-
-    /** The number of accounts that existed before. */
-    public int existed() {
-        return existed;
     }
 }
