@@ -110,7 +110,7 @@ class DomainsTest {
     }
 
     @Test
-    void theLimitsHoldForCommandsAndTheEarlierCalls(@TempDir Path elsewhere) throws IOException {
+    void theLimitsHoldForCommandsAndTheCallAddAccount(@TempDir Path elsewhere) throws IOException {
         Path file = elsewhere.resolve("eve.culver");
         try (var _ = Commands.serve(elsewhere.resolve("data"), Map.of("culver.store", "memory"))) {
             String other = "--data=" + elsewhere.resolve("data");

@@ -7,6 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
+import io.culver.model.Secret;
+import io.culver.node.admin.account.SetPassword;
+import io.culver.node.admin.account.Switch;
+import io.culver.node.admin.login.AddAppPassword;
+import io.culver.node.admin.login.RevokeAppPassword;
+import io.culver.node.admin.login.SetSecondFactor;
 import io.culver.node.admin.mailbox.Grantee;
 import io.culver.node.admin.mailbox.RightLetters;
 import io.culver.node.admin.mailbox.ShareMailbox;
@@ -14,12 +20,7 @@ import io.culver.node.admin.sieve.ListRules;
 import io.culver.node.frame.api.TextForms;
 import io.culver.node.frame.audit.AccessTrail;
 import io.culver.node.frame.audit.ShowAccessTrail;
-import io.culver.proto.mailbox.v1.AddAppPasswordRequest;
-import io.culver.proto.mailbox.v1.LoginAdministrationGrpc;
-import io.culver.proto.mailbox.v1.RevokeAppPasswordRequest;
-import io.culver.proto.mailbox.v1.SetSecondFactorRequest;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.past.EarlierCalls;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.transfer.grpc.AccountMoves;
@@ -286,20 +287,23 @@ class AccessHistoryTest extends JmapFixture {
     }
 
     @Test
-    void hasTheCallsOfEarlierCommands() {
+    void hasTheOperatorsCommands() {
         try (AdministrationClient operator = api.server.administration().orElseThrow()) {
-            var logins = LoginAdministrationGrpc.newBlockingStub(operator.channel());
-            var factor = SetSecondFactorRequest.newBuilder().setLogin(ada.name());
-            new EarlierCalls(operator).setPassword(new LoginName(ada.name()), "battery staple");
-            logins.addAppPassword(
-                    AddAppPasswordRequest.newBuilder().setLogin(ada.name()).setName("a").build());
-            logins.revokeAppPassword(
-                    RevokeAppPasswordRequest.newBuilder()
-                            .setLogin(ada.name())
-                            .setName("a")
-                            .build());
-            for (boolean isRequired : List.of(false, true, false)) {
-                logins.setSecondFactor(factor.setRequired(isRequired).build());
+            var name = new LoginName(ada.name());
+            operator.run(SetPassword.of(name, Secret.of("battery staple")));
+            operator.run(
+                    new AddAppPassword(
+                            name,
+                            "a",
+                            Optional.empty(),
+                            List.of(),
+                            false,
+                            false,
+                            false,
+                            Optional.empty()));
+            operator.run(new RevokeAppPassword(name, "a"));
+            for (Switch state : List.of(Switch.OFF, Switch.ON, Switch.OFF)) {
+                operator.run(new SetSecondFactor(name, state, false));
             }
         }
 

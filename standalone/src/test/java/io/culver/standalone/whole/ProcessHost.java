@@ -1,20 +1,20 @@
 package io.culver.standalone.whole;
 
 import io.culver.model.LoginName;
-import io.culver.model.QuotaResource;
-import io.culver.model.QuotaSetting;
 import io.culver.model.Secret;
+import io.culver.node.admin.account.ChangeQuota;
+import io.culver.node.admin.account.QuotaAmount;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.past.EarlierCalls;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.transcript.TranscriptHost;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -67,11 +67,17 @@ public final class ProcessHost implements TranscriptHost {
 
     @Override
     public void limit(Map<String, Long> limits) {
-        Map<QuotaResource, QuotaSetting> settings = new HashMap<>();
-        limits.forEach((resource, amount) ->
-                settings.put(QuotaResource.valueOf(resource), new QuotaSetting.AtMost(amount)));
+        Function<String, Optional<QuotaAmount>> amount =
+                resource ->
+                        Optional.ofNullable(limits.get(resource))
+                                .map(it -> new QuotaAmount(it.toString()));
         try (AdministrationClient client = AdministrationClient.open(data)) {
-            new EarlierCalls(client).setQuota(new LoginName(login()), settings);
+            client.run(
+                    new ChangeQuota(
+                            new LoginName(login()),
+                            amount.apply("STORAGE"),
+                            amount.apply("MESSAGE"),
+                            amount.apply("MAILBOX")));
         }
     }
 

@@ -1,4 +1,4 @@
-package io.culver.node.admin.earlier.grpc;
+package io.culver.node.admin.direct;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
@@ -9,10 +9,13 @@ import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.node.MailboxNode;
 import io.culver.node.NodeSettings;
+import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Surroundings;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.routing.Nodes;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -24,7 +27,7 @@ import java.util.Optional;
 
 /** A running core with its topics, and with the services for operators. */
 final class AdministeredService extends RunningService {
-    final Path tokenFile;
+    private final Path tokenFile;
     final ManagedChannel administrationChannel;
     private final Server server;
 
@@ -73,7 +76,18 @@ final class AdministeredService extends RunningService {
                 .withDeadlineAfter(PATIENCE);
     }
 
-    /** Adds an account as a command line of 0.1 does. */
+    OperationsClient operations() throws IOException {
+        var token = AdministrationToken.read(tokenFile).toClientInterceptor();
+        return new OperationsClient(ClientInterceptors.intercept(administrationChannel, token));
+    }
+
+    /** Runs an operation as the operator. */
+    @CanIgnoreReturnValue
+    <R extends Record> R run(Operation<?, R> operation) throws IOException {
+        return operations().run(operation);
+    }
+
+    /** Adds an account by the gRPC method {@code AddAccount}. */
     @CanIgnoreReturnValue
     ByteString addByCall(String login, String password) throws IOException {
         return administration()

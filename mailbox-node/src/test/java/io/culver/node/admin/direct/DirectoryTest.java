@@ -1,4 +1,4 @@
-package io.culver.node.admin.earlier.grpc;
+package io.culver.node.admin.direct;
 
 import static io.culver.mailbox.grpc.RunningService.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,21 +9,22 @@ import io.culver.accounts.limits.AccountLimits;
 import io.culver.mailbox.grpc.RunningService;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
+import io.culver.model.Secret;
+import io.culver.node.admin.account.DeleteAccount;
+import io.culver.node.admin.account.SetPassword;
+import io.culver.node.admin.account.UndeleteAccount;
+import io.culver.node.admin.listing.ListAccounts;
 import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.AccountIdsRequest;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
-import io.culver.proto.mailbox.v1.DeleteAccountRequest;
 import io.culver.proto.mailbox.v1.FindAccountRequest;
-import io.culver.proto.mailbox.v1.ListAccountsRequest;
-import io.culver.proto.mailbox.v1.ListAccountsResponse;
 import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.ListResponse;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.RenewRequest;
-import io.culver.proto.mailbox.v1.SetPasswordRequest;
-import io.culver.proto.mailbox.v1.UndeleteAccountRequest;
 import io.culver.proto.model.v1.ModelProto;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
@@ -34,6 +35,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -256,29 +258,24 @@ class DirectoryTest {
     @Test
     void restoresTheAccountThatWasDeletedLast() throws IOException {
         var login = "eve@example.org";
-        var undelete = UndeleteAccountRequest.newBuilder().setLogin(login).build();
-        assertEquals(
-                MailError.NO_SUCH_ACCOUNT,
-                refusal(() -> running.administration().undeleteAccount(undelete)));
+        var undelete = new UndeleteAccount(new LoginName(login));
+        assertEquals(MailError.NO_SUCH_ACCOUNT, refusal(() -> running.run(undelete)));
         running.addByCall(login, "first");
         delete(login);
         ByteString second = running.addByCall(login, "second");
-        assertEquals(
-                MailError.ALREADY_EXISTS,
-                refusal(() -> running.administration().undeleteAccount(undelete)));
+        assertEquals(MailError.ALREADY_EXISTS, refusal(() -> running.run(undelete)));
         delete(login);
         var list = ListRequest.newBuilder().setAccountId(second).build();
         assertEquals(MailError.NO_SUCH_ACCOUNT, refusal(() -> running.mailboxes().list(list)));
 
-        running.administration().undeleteAccount(undelete);
+        running.run(undelete);
 
         assertEquals(second, logIn(login, "second"));
         assertEquals(6, running.mailboxes().list(list).getMailboxesCount());
     }
 
     private void delete(String login) throws IOException {
-        var request = DeleteAccountRequest.newBuilder().setLogin(login).build();
-        running.administration().deleteAccount(request);
+        running.run(new DeleteAccount(new LoginName(login), false));
     }
 
     @Test
@@ -337,12 +334,7 @@ class DirectoryTest {
     }
 
     private void setPassword(String login, String password) throws IOException {
-        running.administration()
-                .setPassword(
-                        SetPasswordRequest.newBuilder()
-                                .setLogin(login)
-                                .setPassword(ByteString.copyFromUtf8(password))
-                                .build());
+        running.run(SetPassword.of(new LoginName(login), Secret.of(password)));
     }
 
     @Test
@@ -373,10 +365,9 @@ class DirectoryTest {
     }
 
     private List<String> logins() throws IOException {
-        List<String> logins = new ArrayList<>();
-        running.administration()
-                .listAccounts(ListAccountsRequest.getDefaultInstance())
-                .forEachRemaining((ListAccountsResponse it) -> logins.add(it.getLogin()));
-        return logins.stream().sorted().toList();
+        return running.run(ListAccounts.of(Optional.empty())).accounts().stream()
+                .map(it -> it.account().value())
+                .sorted()
+                .toList();
     }
 }

@@ -1,4 +1,4 @@
-package io.culver.node.admin.earlier.grpc;
+package io.culver.node.admin.direct;
 
 import static io.culver.mailbox.grpc.RunningService.mail;
 import static io.culver.mailbox.grpc.RunningService.refusal;
@@ -10,34 +10,36 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.RequestAccount;
 import io.culver.mailbox.grpc.RunningService;
 import io.culver.model.AccountUse;
 import io.culver.model.Flag;
 import io.culver.model.FlagChange;
 import io.culver.model.Flags;
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.model.email.EmailFilter;
 import io.culver.model.email.EmailQuery;
+import io.culver.node.admin.account.DeleteAccount;
+import io.culver.node.admin.account.UndeleteAccount;
+import io.culver.node.admin.group.AddToGroup;
+import io.culver.node.admin.group.RemoveFromGroup;
 import io.culver.proto.CriteriaCodec;
 import io.culver.proto.EmailCodec;
 import io.culver.proto.FlagCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.UidSetCodec;
 import io.culver.proto.mailbox.v1.AclRequest;
-import io.culver.proto.mailbox.v1.AddToGroupRequest;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.CreateRequest;
-import io.culver.proto.mailbox.v1.DeleteAccountRequest;
 import io.culver.proto.mailbox.v1.DescribeRequest;
 import io.culver.proto.mailbox.v1.EmailStateRequest;
 import io.culver.proto.mailbox.v1.EmailsGrpc;
 import io.culver.proto.mailbox.v1.FetchRequest;
-import io.culver.proto.mailbox.v1.GroupAdministrationGrpc;
 import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.ListResponse;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
@@ -46,11 +48,9 @@ import io.culver.proto.mailbox.v1.MyRightsRequest;
 import io.culver.proto.mailbox.v1.OpenRequest;
 import io.culver.proto.mailbox.v1.OwnersRequest;
 import io.culver.proto.mailbox.v1.OwnersResponse;
-import io.culver.proto.mailbox.v1.RemoveFromGroupRequest;
 import io.culver.proto.mailbox.v1.SearchMailboxesRequest;
 import io.culver.proto.mailbox.v1.SetAclRequest;
 import io.culver.proto.mailbox.v1.StoreRequest;
-import io.culver.proto.mailbox.v1.UndeleteAccountRequest;
 import io.culver.proto.model.v1.ModelProto;
 import io.culver.proto.trust.MethodCallers;
 import io.culver.proto.trust.ProcessRole;
@@ -257,11 +257,10 @@ class SharingTest {
     void deletedAccountsShareNothingUntilTheyAreRestored() throws IOException {
         ByteString eve = running.addAccount("eve@example.org", "password");
         share("INBOX", "eve@example.org", "lr");
-        var delete = DeleteAccountRequest.newBuilder().setLogin("ada@example.org").build();
-        running.administration().deleteAccount(delete);
+        var ada = new LoginName("ada@example.org");
+        running.run(new DeleteAccount(ada, false));
         assertEquals(List.of(), owners(eve));
-        var undelete = UndeleteAccountRequest.newBuilder().setLogin("ada@example.org").build();
-        running.administration().undeleteAccount(undelete);
+        running.run(new UndeleteAccount(ada));
         assertEquals(List.of("ada@example.org"), owners(eve));
     }
 
@@ -301,17 +300,10 @@ class SharingTest {
     }
 
     private void group(String group, String user, boolean isIn) throws IOException {
-        var groups =
-                GroupAdministrationGrpc.newBlockingStub(running.administrationChannel)
-                        .withInterceptors(
-                                AdministrationToken.read(running.tokenFile).toClientInterceptor())
-                        .withDeadlineAfter(RunningService.PATIENCE);
         if (isIn) {
-            var add = AddToGroupRequest.newBuilder().setGroup(group).setLogin(user).build();
-            groups.addToGroup(add);
+            running.run(new AddToGroup(new GroupName(group), new LoginName(user)));
         } else {
-            var remove = RemoveFromGroupRequest.newBuilder().setGroup(group).setLogin(user).build();
-            groups.removeFromGroup(remove);
+            running.run(new RemoveFromGroup(new GroupName(group), new LoginName(user)));
         }
     }
 

@@ -1,4 +1,4 @@
-package io.culver.node.admin.earlier.grpc;
+package io.culver.node.admin.direct;
 
 import static io.culver.mailbox.grpc.RunningService.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -8,24 +8,32 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.MethodDescriptor;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
+import io.culver.model.Secret;
+import io.culver.node.admin.account.AddAccounts;
+import io.culver.node.admin.account.ChangeAlias;
+import io.culver.node.admin.account.ChangeQuota;
+import io.culver.node.admin.account.DeleteAccount;
+import io.culver.node.admin.account.DisableAccount;
+import io.culver.node.admin.account.QuotaAmount;
+import io.culver.node.admin.account.RenameAccount;
+import io.culver.node.admin.account.SetPassword;
+import io.culver.node.admin.account.UndeleteAccount;
+import io.culver.node.admin.listing.ListAccounts;
+import io.culver.node.frame.api.StoredFile;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.proto.log.AuditLine;
-import io.culver.proto.mailbox.v1.AddAccountsRequest;
-import io.culver.proto.mailbox.v1.AddAliasRequest;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.AdministrationOuterClass;
-import io.culver.proto.mailbox.v1.DeleteAccountRequest;
-import io.culver.proto.mailbox.v1.DisableAccountRequest;
-import io.culver.proto.mailbox.v1.ListAccountsRequest;
-import io.culver.proto.mailbox.v1.RenameAccountRequest;
-import io.culver.proto.mailbox.v1.SetPasswordRequest;
-import io.culver.proto.mailbox.v1.SetQuotaRequest;
-import io.culver.proto.mailbox.v1.UndeleteAccountRequest;
+import io.culver.proto.mailbox.v1.FindAccountRequest;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -41,6 +49,7 @@ class AdministrationLogTest {
     /** Only this test's accounts have such names. */
     private static final String LOGIN = "audited@example.org";
 
+    private static final LoginName NAME = new LoginName(LOGIN);
     private static final String PASSWORD = "correct horse";
 
     private final Logger logger = (Logger) LoggerFactory.getLogger(AuditLine.LOGGER);
@@ -86,19 +95,18 @@ class AdministrationLogTest {
 
     @Test
     void logsEachCommandWithItsResult() throws IOException {
-        var administration = running.administration();
         running.addByCall(LOGIN, PASSWORD);
-        administration.setPassword(
-                SetPasswordRequest.newBuilder()
-                        .setLogin(LOGIN)
-                        .setPassword(ByteString.copyFromUtf8(PASSWORD))
-                        .build());
-        administration.setQuota(SetQuotaRequest.newBuilder().setLogin(LOGIN).build());
-        var delete = DeleteAccountRequest.newBuilder().setLogin(LOGIN).build();
-        administration.deleteAccount(delete);
-        assertEquals(
-                MailError.NO_SUCH_ACCOUNT, refusal(() -> administration.deleteAccount(delete)));
-        administration.undeleteAccount(UndeleteAccountRequest.newBuilder().setLogin(LOGIN).build());
+        running.run(SetPassword.of(NAME, Secret.of(PASSWORD)));
+        running.run(
+                new ChangeQuota(
+                        NAME,
+                        Optional.of(new QuotaAmount("1G")),
+                        Optional.empty(),
+                        Optional.empty()));
+        var delete = new DeleteAccount(NAME, false);
+        running.run(delete);
+        assertEquals(MailError.NO_SUCH_ACCOUNT, refusal(() -> running.run(delete)));
+        running.run(new UndeleteAccount(NAME));
         String success = "event.outcome=success";
         assertEquals(
                 List.of(
@@ -116,14 +124,11 @@ class AdministrationLogTest {
 
     @Test
     void logsNewNames() throws IOException {
-        var administration = running.administration();
         running.addByCall(LOGIN, PASSWORD);
         String alias = "alias-of-" + LOGIN;
-        administration.addAlias(
-                AddAliasRequest.newBuilder().setLogin(LOGIN).setAlias(alias).build());
-        administration.renameAccount(
-                RenameAccountRequest.newBuilder().setLogin(LOGIN).setNewLogin(alias).build());
-        administration.disableAccount(DisableAccountRequest.newBuilder().setLogin(alias).build());
+        running.run(new ChangeAlias(NAME, new LoginName(alias), false));
+        running.run(new RenameAccount(NAME, new LoginName(alias), false));
+        running.run(new DisableAccount(new LoginName(alias)));
         String success = "event.outcome=success";
         assertEquals(
                 List.of(
@@ -136,26 +141,36 @@ class AdministrationLogTest {
 
     @Test
     void logsEachNewAccountOfMany() throws IOException {
-        var request = AddAccountsRequest.newBuilder();
-        request.addAccountsBuilder().setLogin(LOGIN).setPassword(ByteString.copyFromUtf8(PASSWORD));
-        request.addAccountsBuilder().setLogin("second-" + LOGIN).setPasswordHash("{DES}x");
-        running.administration().addAccounts(request.build());
-        request.removeAccounts(1);
-        running.administration().addAccounts(request.build());
+        String first = "account,password,hash\n%s,%s,\n".formatted(LOGIN, PASSWORD);
+        addAll(first + "second-" + LOGIN + ",,{DES}x\n");
+        addAll(first);
 
-        List<String> logged = lines.about(LOGIN);
+        // Accounts are added concurrently. Sorted, the failure comes first.
+        List<String> logged = lines.about(LOGIN).stream().sorted().toList();
         assertEquals(2, logged.size());
-        assertEquals(line("add-account", "event.outcome=success"), logged.getFirst());
-        assertTrue(logged.getLast().contains("{DES}: not supported"), logged.getLast());
+        assertEquals(line("add-account", "event.outcome=success"), logged.getLast());
+        assertTrue(logged.getFirst().contains("{DES}: not supported"), logged.getFirst());
         assertEquals(2, lines.about("event.action=add-accounts ").size());
+    }
+
+    private void addAll(String csv) throws IOException {
+        var octets = new ByteArrayInputStream(csv.getBytes(StandardCharsets.UTF_8));
+        StoredFile file = running.operations().upload("accounts.csv", octets);
+        running.run(AddAccounts.of(file, Optional.empty(), false));
     }
 
     @Test
     void logsCommandsWithoutTheToken() {
         var stranger = AdministrationGrpc.newBlockingStub(running.administrationChannel);
-        var list = ListAccountsRequest.getDefaultInstance();
+        var find = FindAccountRequest.getDefaultInstance();
+        var operations = new OperationsClient(running.administrationChannel);
+
+        assertEquals(MailError.PERMISSION_DENIED, refusal(() -> stranger.findAccount(find)));
         assertEquals(
-                MailError.PERMISSION_DENIED, refusal(() -> stranger.listAccounts(list).hasNext()));
+                MailError.PERMISSION_DENIED,
+                refusal(() -> operations.run(ListAccounts.of(Optional.empty()))));
+
+        assertEquals(1, lines.about("find-account event.outcome=failure").size());
         assertEquals(1, lines.about("list-accounts event.outcome=failure").size());
     }
 

@@ -1,4 +1,4 @@
-package io.culver.node.admin.earlier.grpc;
+package io.culver.node.admin.direct;
 
 import static io.culver.mailbox.grpc.RunningService.mail;
 import static io.culver.mailbox.grpc.RunningService.refusal;
@@ -7,22 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
+import io.culver.node.admin.upkeep.Verified;
+import io.culver.node.admin.upkeep.VerifyAccounts;
 import io.culver.proto.IdCodec;
-import io.culver.proto.mailbox.v1.VerifyAccountRequest;
-import io.culver.proto.mailbox.v1.VerifyAccountResponse;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** VerifyAccount checks metadata always, and octets on request. */
+/** {@code account verify} checks metadata always, and octets on request. */
 class VerifyAccountTest {
     @TempDir private Path folder;
     private AdministeredService running;
@@ -38,23 +39,17 @@ class VerifyAccountTest {
         running.close();
     }
 
-    private List<VerifyAccountResponse> verify(boolean withContent) throws IOException {
-        List<VerifyAccountResponse> responses = new ArrayList<>();
-        running.administration()
-                .verifyAccount(
-                        VerifyAccountRequest.newBuilder()
-                                .setLogin("ada@example.org")
-                                .setContent(withContent)
-                                .build())
-                .forEachRemaining(responses::add);
-        return responses;
+    private Verified verify(boolean withContent) throws IOException {
+        return verify("ada@example.org", withContent);
     }
 
-    private static List<String> differences(List<VerifyAccountResponse> responses) {
-        return responses.stream()
-                .filter(VerifyAccountResponse::hasDifference)
-                .map(VerifyAccountResponse::getDifference)
-                .toList();
+    private Verified verify(String login, boolean withContent) throws IOException {
+        return running.run(
+                new VerifyAccounts(Optional.of(new LoginName(login)), false, withContent));
+    }
+
+    private static List<String> differences(Verified result) {
+        return result.examples().stream().map(Verified.Difference::text).toList();
     }
 
     private AccountId account() {
@@ -71,11 +66,11 @@ class VerifyAccountTest {
 
     @Test
     void findsNothingInAnIntactAccount() throws IOException {
-        List<VerifyAccountResponse> responses = verify(true);
+        Verified result = verify(true);
 
-        assertEquals(List.of(), differences(responses));
-        assertEquals(3, responses.getLast().getProgress().getMessages());
-        assertEquals(14, responses.getLast().getProgress().getEntries());
+        assertEquals(List.of(), differences(result));
+        assertEquals(3, result.messages());
+        assertEquals(14, result.latest().orElseThrow().entries());
     }
 
     @Test
@@ -109,12 +104,6 @@ class VerifyAccountTest {
 
     @Test
     void refusesAnUnknownLoginName() {
-        assertEquals(
-                MailError.NO_SUCH_ACCOUNT,
-                refusal(() ->
-                        running.administration()
-                                .verifyAccount(
-                                        VerifyAccountRequest.newBuilder().setLogin("bob").build())
-                                .hasNext()));
+        assertEquals(MailError.NO_SUCH_ACCOUNT, refusal(() -> verify("bob", false)));
     }
 }

@@ -1,4 +1,4 @@
-package io.culver.node.admin.earlier.grpc;
+package io.culver.node.admin.direct;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -6,12 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.mailbox.grpc.RunningService;
 import io.culver.model.MailError;
 import io.culver.model.Origin;
-import io.culver.proto.OriginCodec;
+import io.culver.node.feature.past.history.AccountHistory;
+import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.CreateRequest;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
-import io.culver.proto.mailbox.v1.ShowHistoryRequest;
-import io.culver.proto.mailbox.v1.ShowHistoryResponse;
 import io.culver.proto.trust.GrantHeader;
 import io.culver.proto.trust.OriginHeader;
 import io.grpc.Channel;
@@ -23,7 +22,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -81,7 +79,7 @@ class OriginInterceptorTest {
     }
 
     /** Makes a change in Ada's account, and returns its recorded origin. */
-    private static Origin change(Channel caller, ClientInterceptor... headers) throws IOException {
+    private static Origin change(Channel caller, ClientInterceptor... headers) {
         var request =
                 CreateRequest.newBuilder()
                         .setAccountId(running.account)
@@ -90,11 +88,15 @@ class OriginInterceptorTest {
         MailboxesGrpc.newBlockingStub(ClientInterceptors.intercept(caller, headers))
                 .withDeadlineAfter(RunningService.PATIENCE)
                 .create(request.build());
-        List<ShowHistoryResponse> history = new ArrayList<>();
-        running.administration()
-                .showHistory(ShowHistoryRequest.newBuilder().setLogin("ada@example.org").build())
-                .forEachRemaining(history::add);
-        return OriginCodec.decode(history.getLast().getOrigin());
+        var history =
+                new AccountHistory(running.service.mail().owners(), running.accounts().groups());
+        var all =
+                new AccountHistory.ChangeFilter(
+                        Optional.empty(), Optional.empty(), Optional.empty());
+        return history.latest(IdCodec.accountId(running.account), all, Optional.empty(), 1)
+                .getFirst()
+                .author()
+                .origin();
     }
 
     private static void assertGranted(Origin.Client client, Origin recorded) {
@@ -104,20 +106,20 @@ class OriginInterceptorTest {
     }
 
     @Test
-    void takesSessionAndCredentialFromTheGrant() throws IOException {
+    void takesSessionAndCredentialFromTheGrant() {
         assertGranted(
                 CLIENT, change(frontEnd, grant, session("other"), OriginHeader.of(claim(CLIENT))));
     }
 
     @Test
-    void recordsALoginAsSuchWhateverItsFrontEndClaims() throws IOException {
+    void recordsALoginAsSuchWhateverItsFrontEndClaims() {
         for (Origin it : List.of(new Origin.Operator(), new Origin.Delivery("x"))) {
             assertGranted(Origin.Client.UNKNOWN, change(frontEnd, grant, OriginHeader.of(it)));
         }
     }
 
     @Test
-    void recordsTheGrantAloneIfTheHeaderIsMissingOrMalformed() throws IOException {
+    void recordsTheGrantAloneIfTheHeaderIsMissingOrMalformed() {
         var key = Metadata.Key.of("culver-origin-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
         assertGranted(Origin.Client.UNKNOWN, change(frontEnd, grant));
@@ -125,7 +127,7 @@ class OriginInterceptorTest {
     }
 
     @Test
-    void cutsAndCleansTheNameOfAProgram() throws IOException {
+    void cutsAndCleansTheNameOfAProgram() {
         var client = new Origin.Client("\n\"" + "x".repeat(4000), Optional.empty());
 
         assertGranted(
@@ -143,7 +145,7 @@ class OriginInterceptorTest {
     }
 
     @Test
-    void recordsNoLoginOrOperatorForProcessesThatDeliver() throws IOException {
+    void recordsNoLoginOrOperatorForProcessesThatDeliver() {
         assertEquals(Origin.UNKNOWN, change(lmtp, grant, OriginHeader.of(claim(CLIENT))));
         assertEquals(Origin.UNKNOWN, change(lmtp, OriginHeader.of(claim(CLIENT))));
         assertEquals(Origin.UNKNOWN, change(lmtp, OriginHeader.of(new Origin.Operator())));
