@@ -590,9 +590,6 @@ culver:
   embedded:
     # The size of the embedded store's block cache, in MiB. The cache is outside the Java heap.
     cache-mebibytes: 64
-    # Whether a store that an earlier version created gets the latest format. New mail is then downloaded
-    # faster, and earlier versions refuse the store. See docs/operating/upgrading.md#one-process.
-    upgrade-format: false
     # How often the store's files are rewritten, so that deleted data leave them. `0s` turns that off.
     # See docs/operating/running.md#encryption-at-rest.
     scrub-interval: 7d
@@ -708,10 +705,6 @@ culver:
     # How long an existing account stays plain after `culver encryption enable`. A backup that runs meanwhile
     # could otherwise get mail without its key. Shorten it only if you take no backup on that day.
     encryption-delay: 1h
-    # Stores messages of up to 16 KiB beside their metadata, which takes fewer statements. Mailbox nodes of
-    # version 0.1 do not find such messages. So if 0.1 created the keyspace, turn this on once all nodes are
-    # upgraded. See docs/internals/data-model.md#cassandra.
-    join-small-messages: false
 
   management:
     # Whether to serve health checks (`/health`) and metrics (`/prometheus`) over HTTP. See

@@ -38,6 +38,16 @@ public enum Release {
                 .reduce(V0_1, (_, later) -> later);
     }
 
+    /**
+     * The release of a store's mark, from its {@link #number}. Release 0.7 sends and stores none,
+     * which is 0. A later release than this one must have been refused before.
+     */
+    public static Release ofMark(int number) {
+        return Stream.of(values())
+                .filter(it -> it.number() <= number)
+                .reduce(V0_7, (a, b) -> a.isBefore(b) ? b : a);
+    }
+
     /** Higher for each later release, also for one that the reader does not know. */
     public int number() {
         return 1_000 * major + minor;

@@ -72,6 +72,7 @@ record Defect(
                 store.uidls(),
                 store.expiries(),
                 store.positions(),
+                store.marks(),
                 store.accounts(),
                 store.backup(),
                 store.lostChanges(),

@@ -33,6 +33,7 @@ public final class ReplacedPort {
                 store.uidls(),
                 store.expiries(),
                 store.positions(),
+                store.marks(),
                 store.accounts(),
                 store.backup(),
                 store.lostChanges(),

@@ -74,7 +74,7 @@ class CutDirectoryIT {
     }
 
     private static Store storeOn(CqlSession connection) {
-        return CassandraStore.storeOn(new CqlClient(connection, Duration.ofSeconds(30)), true);
+        return CassandraStore.storeOn(new CqlClient(connection, Duration.ofSeconds(30)));
     }
 
     @AfterAll

@@ -44,7 +44,7 @@ class CutOperationsTest {
                     "resets independent rows, which only logins by LDAP or OpenID read",
                     "cluster forget-key",
                     "changes one row by one compare-and-set",
-                    "cluster upgrade-chunks",
+                    "cluster finalize-upgrade",
                     "sets marks, of which the first alone only shuts out earlier versions",
                     "cluster tune",
                     "changes options of tables, and no row");

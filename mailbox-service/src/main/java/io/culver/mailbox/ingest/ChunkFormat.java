@@ -6,15 +6,14 @@ import io.culver.model.BlobId;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.proto.chunk.ChunkCodec;
-import io.culver.storage.Base64Mark;
 
 /** Stored chunks: the output of {@link ChunkCodec}, with a {@link ChunkChecksum}. */
 public final class ChunkFormat {
     private ChunkFormat() {}
 
     /**
-     * Encodes the first {@code length} octets as chunk {@code chunk} of a blob, in a format that
-     * all versions read.
+     * Encodes the first {@code length} octets as chunk {@code chunk} of a blob, compressed as they
+     * are.
      */
     public static Octets encode(BlobId blob, int chunk, byte[] plain, int length) {
         return ChunkChecksum.add(blob, chunk, ChunkCodec.compress(plain, length));
@@ -26,9 +25,7 @@ public final class ChunkFormat {
         if (store.compresses(length)) {
             return encodePlain(blob, chunk, plain, length);
         }
-        return store.base64Mark().filter(Base64Mark::isSet).isPresent()
-                ? ChunkChecksum.add(blob, chunk, ChunkCodec.compressDecoded(plain, length))
-                : encode(blob, chunk, plain, length);
+        return ChunkChecksum.add(blob, chunk, ChunkCodec.compressDecoded(plain, length));
     }
 
     /** The same without compression. */
@@ -49,22 +46,6 @@ public final class ChunkFormat {
         try {
             byte[] plain = decode(blob, 0, stored);
             return encodePlain(blob, 0, plain, plain.length);
-        } catch (MailException _) {
-            return stored;
-        }
-    }
-
-    /**
-     * A chunk that leaves this store, in a format that all versions read. A damaged one stays as it
-     * is.
-     */
-    public static Octets forOtherStores(BlobId blob, int chunk, Octets stored) {
-        if (stored.size() == 0 || stored.shared()[0] != ChunkCodec.DECODED_BASE64) {
-            return stored;
-        }
-        try {
-            byte[] plain = decode(blob, chunk, stored);
-            return encode(blob, chunk, plain, plain.length);
         } catch (MailException _) {
             return stored;
         }

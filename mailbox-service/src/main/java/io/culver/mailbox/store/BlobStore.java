@@ -7,7 +7,6 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.storage.Base64Mark;
 import io.culver.storage.Compaction;
 import io.culver.storage.FileScrub;
 import java.util.Collection;
@@ -122,11 +121,6 @@ public interface BlobStore {
 
     /** Absent if the store needs no operator for that. */
     default Optional<Compaction> compaction() {
-        return Optional.empty();
-    }
-
-    /** Absent if this view of a store writes only the chunks that all versions read. */
-    default Optional<Base64Mark> base64Mark() {
         return Optional.empty();
     }
 }

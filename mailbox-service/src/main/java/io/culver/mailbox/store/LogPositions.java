@@ -118,26 +118,4 @@ public interface LogPositions {
                             .map(row -> delete(receiver, account, row.version()));
         }
     }
-
-    /** Whether {@link #markAsSite} was called. */
-    default boolean isSite() {
-        return false;
-    }
-
-    /**
-     * Makes version 0.3 refuse the store for good, as it would write no position for a standby, and
-     * serve as one.
-     */
-    default void markAsSite() {}
-
-    /**
-     * Makes versions before 0.5 refuse the store for good, as they would delete what a legal hold
-     * keeps. Can be repeated.
-     */
-    default void markHolds() {}
-
-    /** Whether {@link #markHolds} was called. */
-    default boolean hasHolds() {
-        return false;
-    }
 }

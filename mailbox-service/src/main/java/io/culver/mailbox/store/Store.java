@@ -4,6 +4,7 @@ import io.culver.accounts.store.AccountStore;
 import io.culver.storage.LostChanges;
 import io.culver.storage.StoreBackup;
 import io.culver.storage.StoreLayout;
+import io.culver.storage.StoreMarks;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -25,6 +26,7 @@ public record Store(
         UidlPages uidls,
         ExpiryRows expiries,
         LogPositions positions,
+        StoreMarks marks,
         AccountStore accounts,
         StoreBackup backup,
         LostChanges lostChanges,
@@ -45,6 +47,7 @@ public record Store(
             UidlPages uidls,
             ExpiryRows expiries,
             LogPositions positions,
+            StoreMarks marks,
             AccountStore accounts,
             StoreBackup backup,
             LostChanges lostChanges,
@@ -61,6 +64,7 @@ public record Store(
                 uidls,
                 expiries,
                 positions,
+                marks,
                 accounts,
                 backup,
                 lostChanges,
@@ -82,6 +86,7 @@ public record Store(
                 uidls,
                 expiries,
                 positions,
+                marks,
                 accounts,
                 backup,
                 lostChanges,
@@ -103,6 +108,7 @@ public record Store(
                 uidls,
                 expiries,
                 positions,
+                marks,
                 accounts,
                 backup,
                 lostChanges,

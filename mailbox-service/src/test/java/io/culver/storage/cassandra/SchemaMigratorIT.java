@@ -11,11 +11,11 @@ import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.model.AccountId;
-import io.culver.model.DataSize;
-import io.culver.storage.Base64Mark;
+import io.culver.model.Release;
+import io.culver.storage.NeedsBucket;
+import io.culver.storage.StoreMarks;
 import io.culver.storage.UnusableStoreException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -65,7 +65,7 @@ class SchemaMigratorIT {
                             + " schema_migrator.blob_chunk WITH read_repair = 'BLOCKING'",
                     refusalOf(config));
 
-            int next = SchemaMigrator.NEEDS_07 + 1;
+            int next = SchemaMigrator.markOf(Release.latest()) + 1;
             session.execute(
                     "INSERT INTO schema_version (version, runner, done) VALUES (%s, uuid(), true) IF NOT EXISTS"
                             .formatted(next));
@@ -86,58 +86,79 @@ class SchemaMigratorIT {
         }
     }
 
-    /** Commit version 0.1 has three files, and refuses a keyspace with a fourth version. */
+    /**
+     * Releases 0.1 and 0.2 refuse row 4, 0.3 row 5, 0.4 row 6, 0.5 and 0.6 row 8, and 0.7 row 9.
+     */
     @Test
-    void additionsDoNotKeepEarlierProcessesFromStarting() {
-        SharedCassandra.open(own).close();
-        try (CqlSession session =
-                new Connector(own).connectToKeyspace(new NodeStateListenerBase())) {
-            var versions = new SchemaVersionTable(session, new Keyspace(own.keyspace()));
-            assertTrue(versions.find(3).isPresent());
-            assertFalse(versions.find(4).isPresent());
-        }
-    }
-
-    /** Processes of earlier versions, which do not find such messages, may use older keyspaces. */
-    @Test
-    void joinsSmallMessagesInNewKeyspacesOnly() {
-        CassandraConfig fresh = SharedCassandra.config("schema_joining");
-        assertTrue(joinsSmallMessages(fresh));
-        SharedCassandra.createAsBeforeSmallMessagesWereJoined(fresh);
-        assertFalse(joinsSmallMessages(fresh));
-    }
-
-    /** Version 0.6 refuses a keyspace with the first of these rows. */
-    @Test
-    void onlyANewKeyspaceDecodesBase64ByItself() {
-        SharedCassandra.open(own).close();
+    void eachMarkHasTheRowsThatEarlierReleasesRefuse() {
         CassandraConfig restored = SharedCassandra.config("schema_restored");
-        List<Integer> marks = List.of(SchemaMigrator.NEEDS_07, SchemaMigrator.DECODES_BASE64);
-        assertTrue(versionsOf(own).containsAll(marks));
-
         try (Store store =
                 CassandraStore.openToRestore(restored, EncryptionConfig.NONE, UUID.randomUUID())
                         .store()) {
-            Base64Mark mark = store.blobs().base64Mark().orElseThrow();
-            assertFalse(mark.isSet());
-            assertTrue(Collections.disjoint(marks, versionsOf(restored)));
+            StoreMarks marks = store.marks();
+            assertEquals(List.of(), marksOf(restored));
 
-            mark.set();
+            marks.raiseTo(Release.V0_7);
+            assertEquals(List.of(8, 2_001, 2_002), marksOf(restored));
+            assertEquals(Release.V0_7, marks.release());
 
-            assertTrue(mark.isSet());
-            assertTrue(versionsOf(restored).containsAll(marks));
+            marks.raiseTo(Release.V0_8);
+            marks.raiseTo(Release.V0_7);
+            assertEquals(List.of(4, 5, 6, 8, 9, 2_001, 2_002), marksOf(restored));
+            assertEquals(Release.V0_8, marks.release());
+            assertFalse(marks.isSite() || store.parcels().needsBucket().isSet());
+
+            marks.markAsSite();
+            marks.lowerTo(Release.V0_7);
+            assertEquals(List.of(5, 8, 2_001, 2_002), marksOf(restored));
+            assertEquals(Release.V0_7, marks.release());
+            assertTrue(marks.isSite());
         }
+    }
+
+    @Test
+    void aNewKeyspaceIsFinalizedAndStaysShutAfterAReturnFromTheBucket() {
+        CassandraConfig fresh = SharedCassandra.config("schema_finalized");
+        try (Store store = SharedCassandra.open(fresh)) {
+            assertEquals(Release.latest(), store.marks().release());
+            store.marks().raiseTo(Release.OLDEST_NEIGHBOUR);
+            NeedsBucket bucket = store.parcels().needsBucket();
+
+            bucket.set(true);
+            assertTrue(bucket.isSet());
+            bucket.set(false);
+
+            assertFalse(bucket.isSet());
+            assertTrue(marksOf(fresh).contains(SchemaMigrator.NEEDS_BUCKET));
+        }
+    }
+
+    /** As a backup does. */
+    @Test
+    void openingAKeyspaceSetsNoMark() {
+        CassandraConfig earlier = SharedCassandra.config("schema_unmarked");
+        SharedCassandra.open(earlier).close();
+        try (CqlSession session = SharedCassandra.connect(earlier)) {
+            marksOf(earlier)
+                    .forEach(it ->
+                            session.execute(
+                                    "DELETE FROM schema_version WHERE version = ? IF EXISTS", it));
+        }
+
+        SharedCassandra.open(earlier).close();
+
+        assertEquals(List.of(), marksOf(earlier));
+    }
+
+    private static List<Integer> marksOf(CassandraConfig config) {
+        return versionsOf(config).stream()
+                .filter(it -> (it > SchemaMigrator.FILES.size() && it < 1_000) || it / 1_000 == 2)
+                .toList();
     }
 
     private static List<Integer> versionsOf(CassandraConfig config) {
         try (CqlSession session = SharedCassandra.connect(config)) {
             return new SchemaVersionTable(session, new Keyspace(config.keyspace())).list();
-        }
-    }
-
-    private static boolean joinsSmallMessages(CassandraConfig config) {
-        try (Store store = SharedCassandra.open(config)) {
-            return store.messages().keepsOctets(new DataSize(1_000));
         }
     }
 
@@ -173,12 +194,7 @@ class SchemaMigratorIT {
                     "Cassandra keyspace schema_kept is used in data centre elsewhere, and cannot be"
                             + " used in datacenter1, too: set the local data centre to elsewhere",
                     refusalOf(own));
-            SharedCassandra.open(
-                            own.with(
-                                    own.access(),
-                                    new AcceptedRisks(true, false),
-                                    own.joinsSmallMessages()))
-                    .close();
+            SharedCassandra.open(own.with(own.access(), new AcceptedRisks(true, false))).close();
             session.execute("UPDATE home SET datacenter = 'datacenter1' WHERE id = 0 IF EXISTS");
         }
     }
@@ -199,7 +215,7 @@ class SchemaMigratorIT {
     void theMarkOfLegalHoldsOutlastsAReturnFromTheBucket() {
         CassandraConfig marked = SharedCassandra.config("schema_holds");
         try (var store = SharedCassandra.open(marked)) {
-            store.positions().markHolds();
+            store.marks().markHolds();
             store.messages().slimMetas().orElseThrow().mark().set(false);
         }
         try (var store = SharedCassandra.open(marked)) {

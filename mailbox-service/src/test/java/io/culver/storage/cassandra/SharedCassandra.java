@@ -26,18 +26,6 @@ public final class SharedCassandra {
         return CassandraStore.open(config, OpenTelemetry.noop(), new SimpleMeterRegistry());
     }
 
-    /**
-     * Creates a keyspace that versions before {@code culver.cassandra.join-small-messages} may use.
-     */
-    public static void createAsBeforeSmallMessagesWereJoined(CassandraConfig config) {
-        open(config).close();
-        try (CqlSession session = new Connector(config).connectToChangeTheSchema()) {
-            session.execute(
-                    "DELETE FROM %s.schema_version WHERE version = %s IF EXISTS"
-                            .formatted(config.keyspace(), SchemaMigrator.JOINS_SMALL_MESSAGES));
-        }
-    }
-
     /** The configuration for a keyspace on the shared node. */
     public static CassandraConfig config(String keyspace) {
         return config(CassandraNode.shared(), keyspace);

@@ -46,8 +46,7 @@ class DatabaseTest {
     @Test
     void deletedMailFreesTheDisk(@TempDir Path directory) {
         var config =
-                new EmbeddedConfig(
-                        directory, DataSize.ofMebibytes(8), DataSize.ofMebibytes(2), false);
+                new EmbeddedConfig(directory, DataSize.ofMebibytes(8), DataSize.ofMebibytes(2));
         var random = new SplittableRandom(1);
         byte[] octets = new byte[16 * 1024];
         try (Store store = EmbeddedStore.open(config)) {
@@ -213,9 +212,8 @@ class DatabaseTest {
     }
 
     private static Database open(Path directory) throws IOException {
-        boolean isLatest = DataDirectory.prepare(directory);
-        return Database.open(
-                EmbeddedConfig.in(directory), LastSync.lock(directory).orElseThrow(), isLatest);
+        DataDirectory.prepare(directory);
+        return Database.open(EmbeddedConfig.in(directory), LastSync.lock(directory).orElseThrow());
     }
 
     private static void compact(EmbeddedConfig config, Path directory) throws RocksDBException {

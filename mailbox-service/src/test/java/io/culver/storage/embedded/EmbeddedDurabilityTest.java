@@ -230,40 +230,43 @@ class EmbeddedDurabilityTest {
     @Test
     void keepsTheMarkOfLegalHoldsBesideTheOthers() throws IOException {
         try (Store store = open()) {
-            store.positions().markHolds();
-            store.positions().markHolds();
-            assertFalse(store.positions().isSite() || store.parcels().needsBucket().isSet());
+            store.marks().markHolds();
+            store.marks().markHolds();
+            assertFalse(store.marks().isSite() || store.parcels().needsBucket().isSet());
             store.parcels().needsBucket().set(true);
             store.parcels().needsBucket().set(false);
         }
         open().close();
-        assertEquals("culver-store 43\n", Files.readString(directory.resolve("FORMAT")));
+        assertEquals("culver-store 8043\n", Files.readString(directory.resolve("FORMAT")));
     }
 
     @Test
     void keepsTheMarksOfASiteAndOfABucketApart() throws IOException {
         try (Store store = open()) {
-            assertFalse(store.positions().isSite());
-            store.positions().markAsSite();
+            assertFalse(store.marks().isSite());
+            store.marks().markAsSite();
             assertFalse(store.parcels().needsBucket().isSet());
             store.parcels().needsBucket().set(true);
         }
         try (Store store = open()) {
-            assertTrue(store.positions().isSite() && store.parcels().needsBucket().isSet());
+            assertTrue(store.marks().isSite() && store.parcels().needsBucket().isSet());
             store.parcels().needsBucket().set(false);
         }
-        assertEquals("culver-store 39\n", Files.readString(directory.resolve("FORMAT")));
+        assertEquals("culver-store 8039\n", Files.readString(directory.resolve("FORMAT")));
     }
 
-    @Test
-    void refusesANewerFormat() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {66, 8066, 9035, 1_000_035})
+    void refusesANewerFormat(int number) throws IOException {
         open().close();
-        Files.writeString(directory.resolve("FORMAT"), "culver-store 66\n");
+        Files.writeString(directory.resolve("FORMAT"), "culver-store " + number + "\n");
         var refusal = assertThrows(UnusableStoreException.class, this::open);
         assertEquals(
                 "data directory "
                         + directory
-                        + " was written by a newer Culver (format 66, this one reads 65): run that"
+                        + " was written by a newer Culver (format "
+                        + number
+                        + ", this one is 0.8): run that"
                         + " version; if there was none, "
                         + directory.resolve("FORMAT")
                         + " is damaged",
@@ -312,8 +315,8 @@ class EmbeddedDurabilityTest {
 
             disk.cutPower();
 
-            assertEquals("culver-store 35\n", Files.readString(fresh.resolve("FORMAT")));
-            assertEquals("culver-store 35\n", Files.readString(backup.resolve("FORMAT")));
+            assertEquals("culver-store 8035\n", Files.readString(fresh.resolve("FORMAT")));
+            assertEquals("culver-store 8035\n", Files.readString(backup.resolve("FORMAT")));
             try (var store = EmbeddedStore.open(EmbeddedConfig.in(backup))) {
                 assertTrue(store.accountLog().head(account).isPresent());
             }

@@ -65,7 +65,7 @@ final class TenYears {
                     new Request.CreateMailbox(MailboxName.INBOX, Optional.empty()));
         }
         var matter = new Matter("0".repeat(16), HeldMail.MATTER, clock.instant());
-        new HoldStore(store.accounts().registry(), store.positions(), clock)
+        new HoldStore(store.accounts().registry(), store.marks(), clock)
                 .accept(HELD, List.of(Hold.of(matter, new LoginName("held"), clock.instant())));
         for (int day = 0; day < 365 * years; day++) {
             clock.advance(Duration.ofDays(1));

@@ -205,6 +205,7 @@ final class EventCosts {
                 store.uidls(),
                 store.expiries(),
                 counted.of(LogPositions.class, store.positions()),
+                store.marks(),
                 new AccountStore(
                         counted.of(AccountDirectory.class, accounts.directory()),
                         accounts.credentials(),

@@ -299,11 +299,11 @@ public final class ClusterBackup {
                 throw new BackupException(
                         "the backup was begun with another cluster or keyspace, or tables were added since");
             }
-            // Its manifest would let an earlier version restore chunks that it cannot read.
-            if (ClusterSurvey.decodesBase64(cluster.schemaVersions())
-                    && !ClusterSurvey.decodesBase64(plan.schema())) {
+            // Its manifest would let an earlier release restore formats that it cannot read.
+            if (!ClusterSurvey.markOf(cluster.schemaVersions())
+                    .equals(ClusterSurvey.markOf(plan.schema()))) {
                 throw new BackupException(
-                        "'cluster upgrade-chunks' has run since the backup began: take another one");
+                        "the store has got the formats of a later release since the backup began: take another one");
             }
             if (!cluster.memberIds()
                     .equals(plan.nodes().stream().map(Member::id).collect(Collectors.toSet()))) {

@@ -97,11 +97,9 @@ public final class ClusterRestore {
             }
             keepTombstones(plan, false);
             if (ClusterSurvey.hasHolds(plan.schema())) {
-                store.positions().markHolds();
+                store.marks().markHolds();
             }
-            if (ClusterSurvey.decodesBase64(plan.schema())) {
-                store.blobs().base64Mark().orElseThrow().set();
-            }
+            ClusterSurvey.markOf(plan.schema()).ifPresent(store.marks()::raiseTo);
             // Marks an encrypted keyspace before an earlier version can open it.
             EncryptionStart.run(store, false, plan.begun(), new SecureRandom());
             progress.step("checking the names of all accounts");

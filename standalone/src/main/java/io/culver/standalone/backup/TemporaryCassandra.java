@@ -144,8 +144,7 @@ final class TemporaryCassandra implements AutoCloseable {
                 REQUEST_TIME,
                 REQUEST_TIME,
                 access,
-                AcceptedRisks.NONE,
-                true);
+                AcceptedRisks.NONE);
     }
 
     /** Where the node has the SSTables of a table. */

@@ -19,5 +19,4 @@ public record CassandraSettings(
         @Property(name = "culver.cassandra.allow-periodic-sync") boolean allowPeriodicSync,
         @Property(name = "culver.cassandra.allow-several-datacenters")
                 boolean allowSeveralDatacenters,
-        @Property(name = "culver.cassandra.join-small-messages") boolean joinSmallMessages,
         @Property(name = "culver.cassandra.await-restore") boolean awaitRestore) {}

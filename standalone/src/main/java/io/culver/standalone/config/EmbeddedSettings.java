@@ -8,5 +8,4 @@ import java.time.Duration;
 @Singleton
 public record EmbeddedSettings(
         @Property(name = "culver.embedded.cache-mebibytes") int cacheMebibytes,
-        @Property(name = "culver.embedded.upgrade-format") boolean upgradeFormat,
         @Property(name = "culver.embedded.scrub-interval") Duration scrubInterval) {}

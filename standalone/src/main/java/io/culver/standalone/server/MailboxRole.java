@@ -14,6 +14,7 @@ import io.culver.mailbox.handover.Roster;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
 import io.culver.model.QuotaLimits;
+import io.culver.model.Release;
 import io.culver.model.email.SubmissionRelay;
 import io.culver.node.MailboxNode;
 import io.culver.node.NodeSettings;
@@ -191,6 +192,8 @@ final class MailboxRole {
                             settings.encryption().encryptNewStore(),
                             process.clock().instant(),
                             new SecureRandom());
+                    // Only a start that will serve may end the rollback to older releases.
+                    store.marks().raiseTo(Release.OLDEST_NEIGHBOUR);
                     return MailboxNode.open(
                             config,
                             ofTopics,

@@ -119,12 +119,7 @@ public final class Stores {
         Path folder = Path.of(settings.server().data()).resolve("store");
         EmbeddedConfig defaults = EmbeddedConfig.in(folder);
         return EmbeddedStore.open(
-                new EmbeddedConfig(
-                        folder,
-                        cache,
-                        defaults.writeBuffers(),
-                        settings.embedded().upgradeFormat(),
-                        scrubInterval(settings)),
+                new EmbeddedConfig(folder, cache, defaults.writeBuffers(), scrubInterval(settings)),
                 encryption);
     }
 
@@ -150,8 +145,7 @@ public final class Stores {
                             CassandraAccessFiles.access(settings),
                             new AcceptedRisks(
                                     settings.allowSeveralDatacenters(),
-                                    settings.allowPeriodicSync()),
-                            settings.joinSmallMessages());
+                                    settings.allowPeriodicSync()));
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException("culver.cassandra: " + e.getMessage(), e);
         }

@@ -33,6 +33,7 @@ public final class StoreOverNetwork {
                 disk.store().uidls(),
                 disk.store().expiries(),
                 disk.store().positions(),
+                disk.store().marks(),
                 disk.store().accounts(),
                 disk.store().backup(),
                 disk.store().lostChanges(),

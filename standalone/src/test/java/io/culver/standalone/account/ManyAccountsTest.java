@@ -111,6 +111,7 @@ class ManyAccountsTest {
                 all.uidls(),
                 all.expiries(),
                 all.positions(),
+                all.marks(),
                 new AccountStore(
                         counting(AccountDirectory.class, accounts.directory()),
                         accounts.credentials(),

@@ -27,8 +27,7 @@ class LoaderTest {
                                                     "culver", () -> Secret.of(PASSWORD))),
                                     Optional.empty(),
                                     true),
-                            new AcceptedRisks(false, false),
-                            false);
+                            new AcceptedRisks(false, false));
 
     @Test
     void thePasswordReachesTheLoaderButNotTheLineForTheNode()

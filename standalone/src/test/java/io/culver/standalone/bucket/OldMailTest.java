@@ -289,15 +289,15 @@ class OldMailTest {
             server.fill(FEW);
             server.run("objects move ada");
         }
-        assertEquals("culver-store 37", format(data()));
+        assertEquals("culver-store 8037", format(data()));
         String refusal =
                 String.valueOf(
                         assertThrows(UnusableStoreException.class, () -> Commands.serve(data()))
                                 .getMessage());
         assertTrue(refusal.contains("set culver.objects.endpoint"), refusal);
-        Files.writeString(data().resolve("store/FORMAT"), "culver-store 35\n");
+        Files.writeString(data().resolve("store/FORMAT"), "culver-store 8035\n");
         assertThrows(UnusableStoreException.class, () -> Commands.serve(data()));
-        Files.writeString(data().resolve("store/FORMAT"), "culver-store 37\n");
+        Files.writeString(data().resolve("store/FORMAT"), "culver-store 8037\n");
         try (BucketServer server = serve(Map.of())) {
             Map<String, Octets> lost = bucket.objects().lose(it -> it.contains("/"));
             server.refuses("3 are lost or damaged", "objects return");
@@ -309,7 +309,7 @@ class OldMailTest {
                     server.run("objects return").getLast());
             assertTrue(server.run("objects status").contains("moving: off; all mail was returned"));
         }
-        assertEquals("culver-store 35", format(data()));
+        assertEquals("culver-store 8035", format(data()));
         try (CulverServer server = Commands.serve(data());
                 ImapClient client = BucketServer.inbox(server)) {
             assertMail(FEW, client);
@@ -326,7 +326,7 @@ class OldMailTest {
                     server.run("objects status")
                             .contains("in the store and the bucket: 3 messages, 1.5 MiB"));
         }
-        assertEquals("culver-store 35", format(data()));
+        assertEquals("culver-store 8035", format(data()));
         try (var second = new FakeS3()) {
             Map<String, Object> settings = new HashMap<>(second.settings("second"));
             settings.put("single-copy", false);
@@ -367,7 +367,7 @@ class OldMailTest {
             Instant until = BackupExpiry.read(restored.resolve("store")).orElseThrow();
             assertEquals("its old mail is in the bucket: it can be restored until " + until, said);
             assertEquals(34, Duration.between(Instant.now(), until).toDays());
-            assertEquals("culver-store 37", format(restored));
+            assertEquals("culver-store 8037", format(restored));
             server.run("objects move");
             try (var copy = new BucketServer(restored, bucket, Map.of());
                     ImapClient client = copy.inbox()) {

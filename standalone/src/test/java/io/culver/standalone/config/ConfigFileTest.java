@@ -113,8 +113,8 @@ class ConfigFileTest {
                 keep: 5s
                 audit: 6s
                 round: 7s
-              embedded: {cache-mebibytes: 6, upgrade-format: true, scrub-interval: 3d}
-              cassandra: {contact-points: "h:7", datacenter: d, keyspace: s, replication-factor: 3, username: u, password-file: p, authority: a, check-hosts: false, certificate: c, key: k, allow-periodic-sync: true, allow-several-datacenters: true, join-small-messages: true, await-restore: true, encryption-delay: 4s}
+              embedded: {cache-mebibytes: 6, scrub-interval: 3d}
+              cassandra: {contact-points: "h:7", datacenter: d, keyspace: s, replication-factor: 3, username: u, password-file: p, authority: a, check-hosts: false, certificate: c, key: k, allow-periodic-sync: true, allow-several-datacenters: true, await-restore: true, encryption-delay: 4s}
               management: {enabled: true, address: m, port: 8, expected-processes: e}
               tracing: {endpoint: "http://c:4317", ratio: 0.5}
             """;
@@ -131,7 +131,6 @@ class ConfigFileTest {
                     true,
                     "",
                     "",
-                    false,
                     false,
                     false,
                     false);
@@ -193,7 +192,7 @@ class ConfigFileTest {
             assertDefaultsOfLdap(settings);
             assertEquals(new ServicesSettings("", "", "", false, false), settings.services());
             assertEquals(new AdministrationSettings(0), settings.administration());
-            assertEquals(new EmbeddedSettings(64, false, Duration.ofDays(7)), settings.embedded());
+            assertEquals(new EmbeddedSettings(64, Duration.ofDays(7)), settings.embedded());
             assertEquals(CASSANDRA, settings.cassandra());
             assertEquals(
                     new ManagementSettings(false, "127.0.0.1", 8143, ""), settings.management());
@@ -378,11 +377,10 @@ class ConfigFileTest {
             assertEquals(
                     new SiteSettings("7443", "s", seconds(2), Duration.ofDays(40), 9),
                     settings.site());
-            assertEquals(new EmbeddedSettings(6, true, Duration.ofDays(3)), settings.embedded());
+            assertEquals(new EmbeddedSettings(6, Duration.ofDays(3)), settings.embedded());
             assertEquals(
                     new CassandraSettings(
-                            "h:7", "d", "s", 3, "u", "p", "a", false, "c", "k", true, true, true,
-                            true),
+                            "h:7", "d", "s", 3, "u", "p", "a", false, "c", "k", true, true, true),
                     settings.cassandra());
             assertEquals(new ManagementSettings(true, "m", 8, "e"), settings.management());
             assertEquals(new TracingSettings("http://c:4317", 0.5), settings.tracing());

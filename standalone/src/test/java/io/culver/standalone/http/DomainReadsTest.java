@@ -234,6 +234,7 @@ class DomainReadsTest {
                 all.uidls(),
                 all.expiries(),
                 all.positions(),
+                all.marks(),
                 accounts,
                 all.backup(),
                 all.lostChanges(),

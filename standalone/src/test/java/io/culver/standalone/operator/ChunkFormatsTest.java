@@ -1,7 +1,6 @@
 package io.culver.standalone.operator;
 
 import static io.culver.proto.chunk.ChunkCodec.DECODED_BASE64;
-import static io.culver.proto.chunk.ChunkCodec.ZSTD;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which stores get chunks with decoded base64, which version 0.6 takes for damage. */
+/** Chunks with decoded base64 are written by each store, and travel as they are. */
 @Tag("slow")
 class ChunkFormatsTest {
     private static final byte[] MAIL = AttachedFile.of(380_000);
@@ -38,7 +37,7 @@ class ChunkFormatsTest {
     private Site openOld(String name) throws IOException {
         Path store = Files.createDirectories(folder.resolve(name).resolve("store"));
         Files.writeString(store.resolve("FORMAT"), "culver-store 2\n");
-        return open(name, "embedded.upgrade-format=true");
+        return open(name);
     }
 
     private static void fill(Site site) {
@@ -107,59 +106,45 @@ class ChunkFormatsTest {
 
             EncryptionContract.assertSays("1 deleted from the store", site.must("objects move"));
             assertWhole(site);
-            assertEquals(
-                    "the store has the new format already", site.must("cluster upgrade-chunks"));
         }
     }
 
     @Test
-    void anOldStoreGetsThemOnlyByTheCommand() throws IOException {
+    void anOldStoreGetsThemAtItsFirstStart() throws IOException {
         try (Site site = openOld("old")) {
+            assertEquals("culver-store 35", formatOf(site.data().resolve("store")));
             fill(site);
-            assertEquals(List.of(ZSTD), formats(site));
-            assertEquals("culver-store 3", formatOf(site.data().resolve("store")));
-
-            EncryptionContract.assertSays("chunk format: old", site.must("cluster status"));
-            site.must("cluster upgrade-chunks");
-            EncryptionContract.assertSays("chunk format: new", site.must("cluster status"));
-            append(site);
-            site.kill();
-            append(site);
-
-            assertEquals(List.of(ZSTD, DECODED_BASE64, DECODED_BASE64), formats(site));
+            assertEquals(List.of(DECODED_BASE64), formats(site));
             assertWhole(site);
-            site.must("backup " + folder.resolve("backup"));
-            assertEquals("culver-store 35", formatOf(folder.resolve("backup")));
         }
     }
 
     @Test
-    void aPackAndAMoveHaveTheOldFormat() throws IOException {
+    void aPackAndAMoveKeepThem() throws IOException {
         try (Site site = open("new");
-                Site unpacked = openOld("unpacked");
-                Site moved = openOld("moved")) {
+                Site unpacked = open("unpacked");
+                Site moved = open("moved")) {
             fill(site);
             site.must("account pack ada " + folder.resolve("ada.pack"));
             unpacked.must("account unpack " + folder.resolve("ada.pack"));
             site.must("account move ada --to=" + moved.data());
 
             for (Site other : List.of(unpacked, moved)) {
-                assertEquals(List.of(ZSTD), formats(other));
+                assertEquals(List.of(DECODED_BASE64), formats(other));
                 assertWhole(other);
             }
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aStandbyHasItsOwnFormat(boolean isNew) throws IOException {
+    @Test
+    void aStandbyKeepsThem() throws IOException {
         try (Site site = open("primary");
-                Site standby = isNew ? open("standby") : openOld("standby")) {
+                Site standby = open("standby")) {
             fill(site);
             standby.must(site.invite());
             SiteSwitch.hand(site, standby);
 
-            assertEquals(List.of(isNew ? DECODED_BASE64 : ZSTD), formats(standby));
+            assertEquals(List.of(DECODED_BASE64), formats(standby));
             assertWhole(standby);
         }
     }

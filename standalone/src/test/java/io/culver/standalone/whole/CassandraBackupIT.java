@@ -284,7 +284,7 @@ class CassandraBackupIT {
         assertTrue(said.contains("revoked after the backup work again"), said);
         assertEquals(10, graceDays(node, "credential"));
         try (Store store = culver.openStore()) {
-            assertTrue(store.positions().hasHolds(), "versions that would sweep are kept out");
+            assertTrue(store.marks().hasHolds(), "versions that would sweep are kept out");
         }
         assertTrue(said.contains(": " + LOGINS.size() + "\n"), said);
         refuses(

@@ -17,12 +17,7 @@ public final class CassandraCluster {
     /** Prepares the statements of a store, which closes the client when it is closed. */
     @FunctionalInterface
     public interface Tables<T> {
-        /**
-         * Returns the store.
-         *
-         * @param joinsSmallMessages whether all processes find small messages beside their metas
-         */
-        T prepare(CqlClient client, boolean joinsSmallMessages);
+        T prepare(CqlClient client);
     }
 
     private CassandraCluster() {}
@@ -64,14 +59,12 @@ public final class CassandraCluster {
             OpenTelemetry telemetry,
             MeterRegistry meters,
             Tables<T> tables) {
-        boolean joinsSmallMessages;
+
         var connector = new Connector(config);
         try (CqlSession session = connector.connectToChangeTheSchema()) {
             var checks = new StartupChecks(session, config);
             checks.checkNodes();
-            var schema = new SchemaMigrator(session, config);
-            schema.migrate(restored);
-            joinsSmallMessages = config.joinsSmallMessages() || schema.joinsSmallMessages();
+            new SchemaMigrator(session, config).migrate(restored);
             checks.checkTables();
             checks.checkHome();
             checks.watchReplicas(meters);
@@ -82,9 +75,7 @@ public final class CassandraCluster {
         CqlSession session =
                 CassandraTelemetry.create(telemetry).wrap(connector.connectToKeyspace(unsupported));
         try {
-            T store =
-                    tables.prepare(
-                            new CqlClient(session, config.requestTimeout()), joinsSmallMessages);
+            T store = tables.prepare(new CqlClient(session, config.requestTimeout()));
             Gauge.builder("culver_cassandra_unfit_nodes", unsupported, UnsupportedNodes::count)
                     .strongReference(true)
                     .register(meters);

@@ -14,8 +14,6 @@ import java.util.List;
  * @param connectTimeout for one connection
  * @param requestTimeout for one request; longer than Cassandra's own timeouts (5 s for reads), so
  *     that Cassandra can report the outcome of slow requests
- * @param joinsSmallMessages whether small messages are stored beside their metadata even if
- *     versions that do not find them there may use the keyspace
  */
 public record CassandraConfig(
         List<InetSocketAddress> contactPoints,
@@ -25,8 +23,7 @@ public record CassandraConfig(
         Duration connectTimeout,
         Duration requestTimeout,
         CassandraAccess access,
-        AcceptedRisks risks,
-        boolean joinsSmallMessages) {
+        AcceptedRisks risks) {
     public CassandraConfig {
         contactPoints = List.copyOf(contactPoints);
         if (contactPoints.isEmpty()) {
@@ -54,8 +51,7 @@ public record CassandraConfig(
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(8),
                 CassandraAccess.OPEN,
-                AcceptedRisks.NONE,
-                false);
+                AcceptedRisks.NONE);
     }
 
     public CassandraConfig withKeyspace(String keyspace, int replicationFactor) {
@@ -67,13 +63,11 @@ public record CassandraConfig(
                 connectTimeout,
                 requestTimeout,
                 access,
-                risks,
-                joinsSmallMessages);
+                risks);
     }
 
     /** The same keyspace, with the operator's other settings. */
-    public CassandraConfig with(
-            CassandraAccess access, AcceptedRisks risks, boolean joinsSmallMessages) {
+    public CassandraConfig with(CassandraAccess access, AcceptedRisks risks) {
         return new CassandraConfig(
                 contactPoints,
                 localDatacenter,
@@ -82,7 +76,6 @@ public record CassandraConfig(
                 connectTimeout,
                 requestTimeout,
                 access,
-                risks,
-                joinsSmallMessages);
+                risks);
     }
 }

@@ -8,6 +8,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import io.culver.model.Octets;
+import io.culver.model.Release;
 import io.culver.storage.UnusableStoreException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
@@ -83,8 +84,11 @@ public final class ClusterSurvey implements AutoCloseable {
         return schemaVersions.contains(SchemaMigrator.HAS_HOLDS);
     }
 
-    public static boolean decodesBase64(List<Integer> schemaVersions) {
-        return schemaVersions.contains(SchemaMigrator.DECODES_BASE64);
+    /** The mark of a keyspace with these versions; empty if releases before 0.7 can open it. */
+    public static Optional<Release> markOf(List<Integer> schemaVersions) {
+        return SchemaMigrator.markedReleases()
+                .filter(it -> schemaVersions.contains(SchemaMigrator.markOf(it)))
+                .max(Comparator.naturalOrder());
     }
 
     public String name() {

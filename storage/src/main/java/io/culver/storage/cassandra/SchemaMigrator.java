@@ -3,6 +3,7 @@ package io.culver.storage.cassandra;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import io.culver.model.Release;
 import io.culver.storage.UnusableStoreException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,21 +74,15 @@ final class SchemaMigrator {
      */
     static final int HAS_HOLDS = 7;
 
-    /**
-     * Recorded once the keyspace has {@link #DECODES_BASE64}, or is encrypted. In the second case,
-     * rows 5 to 7 stay, too.
-     */
-    static final int NEEDS_07 = 8;
+    /** The mark of 0.7. Each later release has the next number. */
+    private static final int FIRST_MARK = 8;
 
     private static final int FIRST_ADDITION = 1_001;
 
-    /**
-     * Recorded in keyspaces that were created by a version which finds small messages beside their
-     * metas. No earlier version can have processes there.
-     */
+    /** Recorded once small messages may be beside their metas. */
     static final int JOINS_SMALL_MESSAGES = 2_001;
 
-    /** Recorded, after {@link #NEEDS_07}, once chunks may have decoded base64. */
+    /** Recorded, after the mark of 0.7, once chunks may have decoded base64. */
     static final int DECODES_BASE64 = 2_002;
 
     /** Recorded while a backup is restored into the keyspace, with its id as the runner. */
@@ -146,7 +141,7 @@ final class SchemaMigrator {
                     "A backup is being restored into Cassandra keyspace %s: wait for culver restore, or run it again"
                             .formatted(config.keyspace()));
         }
-        if (versions.find(NEEDS_07 + 1).isPresent()) {
+        if (versions.find(markOf(Release.latest()) + 1).isPresent()) {
             throw new UnusableStoreException(
                     "Cassandra keyspace %s was upgraded by a newer version of Culver: run that version"
                             .formatted(config.keyspace()));
@@ -167,16 +162,21 @@ final class SchemaMigrator {
 
     /** Whether this version of Culver knows a recorded version. */
     static boolean isKnown(int version) {
-        return (version >= 1 && version <= NEEDS_07)
+        return (version >= 1 && version <= markOf(Release.latest()))
                 || (version >= FIRST_ADDITION && version < FIRST_ADDITION + ADDITIONS.size())
                 || version == JOINS_SMALL_MESSAGES
                 || version == DECODES_BASE64
                 || version == RESTORING;
     }
 
-    /** Whether every process that uses the keyspace finds small messages beside their metas. */
-    boolean joinsSmallMessages() {
-        return versions.find(JOINS_SMALL_MESSAGES).isPresent();
+    /** The row that is recorded once the formats of a release from 0.7 on may be written. */
+    static int markOf(Release release) {
+        return FIRST_MARK + release.compareTo(Release.V0_7);
+    }
+
+    /** The releases that have such a row, oldest first. */
+    static Stream<Release> markedReleases() {
+        return Stream.of(Release.values()).filter(Release.V0_6::isBefore);
     }
 
     private void applyAll(List<String> files, int firstVersion) {
@@ -264,12 +264,13 @@ final class SchemaMigrator {
         }
     }
 
-    /** A keyspace for a restore gets the chunk format of its backup instead. */
+    /** A new keyspace begins finalized. One for a restore gets the mark of its backup instead. */
     private void markAsNew() {
-        var _ = versions.begin(JOINS_SMALL_MESSAGES, runner);
         if (versions.find(RESTORING).isEmpty()) {
-            var _ = versions.begin(NEEDS_07, runner);
-            var _ = versions.begin(DECODES_BASE64, runner);
+            markedReleases()
+                    .forEach(it -> {
+                        var _ = versions.begin(markOf(it), runner);
+                    });
         }
     }
 

@@ -1,14 +1,20 @@
 package io.culver.storage.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.culver.model.Release;
 import io.culver.storage.NeedsBucket;
+import java.util.Optional;
 import java.util.UUID;
 
-/** A row of {@code schema_version} for which earlier versions refuse the keyspace. */
+/**
+ * A row of {@code schema_version} for which earlier versions refuse the keyspace. As a
+ * <em>fence</em>, the row only does that, and counts as not set.
+ */
 public final class VersionMark implements NeedsBucket {
     private static final String SELECT =
             """
-            SELECT done FROM schema_version WHERE version = ?
+            SELECT runner FROM schema_version WHERE version = ?
             """;
 
     private static final String INSERT =
@@ -16,10 +22,23 @@ public final class VersionMark implements NeedsBucket {
             INSERT INTO schema_version (version, runner, done) VALUES (?, ?, true) IF NOT EXISTS
             """;
 
+    private static final String UPDATE =
+            """
+            UPDATE schema_version SET runner = ? WHERE version = ? IF EXISTS
+            """;
+
     private static final String DELETE =
             """
             DELETE FROM schema_version WHERE version = ? IF EXISTS
             """;
+
+    private static final String DELETE_FENCE =
+            """
+            DELETE FROM schema_version WHERE version = ? IF runner = ?
+            """;
+
+    private static final UUID SET = new UUID(0, 0);
+    private static final UUID FENCE = new UUID(0, 1);
 
     private final CqlClient client;
     private final int version;
@@ -37,42 +56,55 @@ public final class VersionMark implements NeedsBucket {
         return new VersionMark(client, SchemaMigrator.HAS_SLIM_METAS);
     }
 
-    public static VersionMark ofSite(CqlClient client) {
-        return new VersionMark(client, SchemaMigrator.IS_SITE);
-    }
-
-    /** Versions 0.3 and 0.4 would sweep, and each of them looks for one row only. */
-    public static void markHolds(CqlClient client) {
-        ofHolds(client).set(true);
-        ofSlimMetas(client).set(true);
-        ofSite(client).set(true);
-    }
-
-    /** Each earlier version looks only for the row after the last one that it knows. */
-    public static void markEncrypted(CqlClient client) {
-        markHolds(client);
-        new VersionMark(client, SchemaMigrator.NEEDS_07).set(true);
-    }
-
-    public static VersionMark ofHolds(CqlClient client) {
-        return new VersionMark(client, SchemaMigrator.HAS_HOLDS);
-    }
-
     @Override
     public boolean isSet() {
-        return client.row(SimpleStatement.newInstance(SELECT, version).setIdempotent(true))
-                .isPresent();
+        return runner().filter(it -> !it.equals(FENCE)).isPresent();
     }
 
     @Override
     public void set(boolean isNeeded) {
-        if (!isNeeded && version == SchemaMigrator.HAS_SLIM_METAS && ofHolds(client).isSet()) {
+        if (!isNeeded) {
+            unset();
+        } else if (!isSet() && !change(INSERT, version, SET)) {
+            change(UPDATE, SET, version);
+        }
+    }
+
+    private void unset() {
+        var marks = new KeyspaceMarks(client);
+        if (version == SchemaMigrator.HAS_SLIM_METAS && marks.hasHolds()) {
             return;
         }
-        SimpleStatement change =
-                isNeeded
-                        ? SimpleStatement.newInstance(INSERT, version, new UUID(0, 0))
-                        : SimpleStatement.newInstance(DELETE, version);
-        var _ = client.conditionally(change).isApplied(); // if not, it was so already
+        if (Release.V0_7.isBefore(marks.release())) {
+            change(UPDATE, FENCE, version);
+        } else {
+            delete();
+        }
+    }
+
+    void delete() {
+        change(DELETE, version);
+    }
+
+    /** A row that is set stays so. */
+    void fence() {
+        if (runner().isEmpty()) {
+            change(INSERT, version, FENCE);
+        }
+    }
+
+    void removeFence() {
+        change(DELETE_FENCE, version, FENCE);
+    }
+
+    private Optional<UUID> runner() {
+        return client.row(SimpleStatement.newInstance(SELECT, version).setIdempotent(true))
+                .map(row -> Columns.uuid(row, "runner"));
+    }
+
+    /** Returns false if the row was not as the statement expects. */
+    @CanIgnoreReturnValue
+    private boolean change(String cql, Object... values) {
+        return client.conditionally(SimpleStatement.newInstance(cql, values)).isApplied();
     }
 }

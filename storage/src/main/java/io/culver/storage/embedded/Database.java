@@ -59,7 +59,7 @@ public final class Database implements AutoCloseable {
     private final LastSync lastSync;
     private final RocksGuard guard;
     private final boolean areTablesGapless;
-    private final boolean hasLatestFormat;
+
     private final WriteQueue writes;
     private final RowReads reads;
     private final DiskCleaner cleaner;
@@ -73,9 +73,8 @@ public final class Database implements AutoCloseable {
             RocksDB rocks,
             List<ColumnFamilyHandle> handles,
             EmbeddedConfig config,
-            LastSync lastSync,
-            boolean hasLatestFormat) {
-        this.hasLatestFormat = hasLatestFormat;
+            LastSync lastSync) {
+
         this.lastSync = lastSync;
         this.tuning = tuning;
         this.rocks = rocks;
@@ -143,23 +142,18 @@ public final class Database implements AutoCloseable {
      *
      * @param lastSync closed with the database
      */
-    static Database open(EmbeddedConfig config, LastSync lastSync, boolean hasLatestFormat) {
+    static Database open(EmbeddedConfig config, LastSync lastSync) {
         Path files = DataDirectory.database(config.directory());
         var tuning = new RocksOptions(config);
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
             var rocks =
                     RocksDB.open(tuning.database(), files.toString(), tuning.families(), handles);
-            return new Database(tuning, rocks, handles, config, lastSync, hasLatestFormat);
+            return new Database(tuning, rocks, handles, config, lastSync);
         } catch (RocksDBException e) {
             tuning.close();
             throw RocksFailures.ofOpening(config.directory(), e);
         }
-    }
-
-    /** If not, rows must be written as earlier versions read them. */
-    public boolean hasLatestFormat() {
-        return hasLatestFormat;
     }
 
     public Optional<byte[]> get(ColumnFamily family, byte[] key) {

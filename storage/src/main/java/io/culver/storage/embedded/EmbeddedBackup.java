@@ -35,7 +35,8 @@ public final class EmbeddedBackup implements StoreBackup {
         Path part = directory.resolveSibling(directory.getFileName() + ".part");
         try {
             PrivateFiles.deleteDirectory(part);
-            DataDirectory.create(part, database.hasLatestFormat(), marks.isSet());
+            PrivateFiles.createDirectories(part);
+            boolean neededBucket = marks.isSet();
             // Its links would keep the files of deleted mail.
             if (database.sharesDiskWith(part) && database.admitted().isShort()) {
                 discard(part);
@@ -44,21 +45,9 @@ public final class EmbeddedBackup implements StoreBackup {
                         "The store's disk is nearly full: write the backup to another disk");
             }
             database.copyTo(DataDirectory.database(part));
-            if (marks.isSet()) { // maybe only since the copy began
-                DataDirectory.create(part, database.hasLatestFormat(), true);
-            }
-            if (marks.isSite()) {
-                DataDirectory.markAsSite(part);
-            }
-            if (marks.hasHolds()) {
-                DataDirectory.markHolds(part);
-            }
-            if (marks.isEncrypted()) {
-                DataDirectory.markEncrypted(part);
-            }
-            if (marks.base64().isSet()) {
-                DataDirectory.markBase64(part);
-            }
+            // While the copy was made, marks may have been set, and mail returned from the bucket.
+            StoreFormat format = marks.format();
+            (neededBucket ? format.with(StoreFormat.Flag.BUCKET) : format).write(part);
             PrivateFiles.write(part.resolve(Recovery.BACKUP), "");
             DurableFiles.rename(part, directory);
         } catch (IOException e) {

@@ -11,26 +11,19 @@ import java.time.Duration;
  * @param directory created if it does not exist; used by one process at a time
  * @param blockCache memory for cached blocks
  * @param writeBuffers memory for writes that are not in a table file yet
- * @param upgradesFormat whether a store of an earlier format gets the latest one
  * @param scrubInterval between two rewrites of the files, which remove deleted data; zero for none
  */
 public record EmbeddedConfig(
-        Path directory,
-        DataSize blockCache,
-        DataSize writeBuffers,
-        boolean upgradesFormat,
-        Duration scrubInterval) {
+        Path directory, DataSize blockCache, DataSize writeBuffers, Duration scrubInterval) {
     /** A store that is scrubbed each week. */
-    public EmbeddedConfig(
-            Path directory, DataSize blockCache, DataSize writeBuffers, boolean upgradesFormat) {
-        this(directory, blockCache, writeBuffers, upgradesFormat, Duration.ofDays(7));
+    public EmbeddedConfig(Path directory, DataSize blockCache, DataSize writeBuffers) {
+        this(directory, blockCache, writeBuffers, Duration.ofDays(7));
     }
 
     public static EmbeddedConfig in(Path directory) {
         // A small heap stands for a small machine.
         long buffers =
                 Math.clamp(HeapShare.OF_THIS_PROCESS.heap().octets() / 8, 16L << 20, 64L << 20);
-        return new EmbeddedConfig(
-                directory, DataSize.ofMebibytes(64), new DataSize(buffers), false);
+        return new EmbeddedConfig(directory, DataSize.ofMebibytes(64), new DataSize(buffers));
     }
 }

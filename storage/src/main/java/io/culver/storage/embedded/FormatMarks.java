@@ -2,117 +2,88 @@ package io.culver.storage.embedded;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.storage.Base64Mark;
+import io.culver.model.Release;
 import io.culver.storage.NeedsBucket;
+import io.culver.storage.StoreMarks;
+import io.culver.storage.embedded.StoreFormat.Flag;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 
-/** The number in the file {@code FORMAT} for which earlier versions refuse the store. */
-public final class FormatMarks implements NeedsBucket {
+/** The marks of an embedded store, which are in its {@link StoreFormat}. Thread-safe. */
+public final class FormatMarks implements StoreMarks, NeedsBucket {
     private final Path directory;
-    private final boolean isLatest;
-    private final Base64Mark base64;
 
-    public FormatMarks(Path directory, Database database) {
+    public FormatMarks(Path directory) {
         this.directory = directory;
-        this.isLatest = database.hasLatestFormat();
-        base64 = new StoredBase64Mark();
+    }
+
+    @Override
+    public Release release() {
+        return format().mark();
+    }
+
+    @Override
+    public void raiseTo(Release release) {
+        change(it -> release.isBefore(it.mark()) ? it : it.withFormatsOf(release));
+    }
+
+    @Override
+    public void lowerTo(Release release) {
+        change(it -> release.isBefore(it.mark()) ? it.withFormatsOf(release) : it);
     }
 
     @Override
     public boolean isSet() {
-        try {
-            return DataDirectory.needsBucket(directory);
-        } catch (IOException e) {
-            throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be read");
-        }
+        return format().has(Flag.BUCKET);
     }
 
     @Override
-    public synchronized void set(boolean isNeeded) {
-        try {
-            DataDirectory.create(directory, isLatest, isNeeded);
-        } catch (IOException e) {
-            throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be written");
-        }
+    public void set(boolean isNeeded) {
+        change(it -> isNeeded ? it.with(Flag.BUCKET) : it.without(Flag.BUCKET));
     }
 
+    @Override
     public boolean isSite() {
-        try {
-            return DataDirectory.isSite(directory);
-        } catch (IOException e) {
-            throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be read");
-        }
+        return format().has(Flag.SITE);
     }
 
-    public synchronized void markAsSite() {
-        try {
-            DataDirectory.markAsSite(directory);
-        } catch (IOException e) {
-            throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be written");
-        }
+    @Override
+    public void markAsSite() {
+        change(it -> it.with(Flag.SITE));
     }
 
+    @Override
     public boolean hasHolds() {
+        return format().has(Flag.HOLDS);
+    }
+
+    @Override
+    public void markHolds() {
+        change(it -> it.with(Flag.HOLDS));
+    }
+
+    public void markEncrypted() {
+        change(it -> it.with(Flag.ENCRYPTED));
+    }
+
+    StoreFormat format() {
         try {
-            return DataDirectory.hasHolds(directory);
+            return StoreFormat.read(directory);
         } catch (IOException e) {
             throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be read");
         }
     }
 
-    public synchronized void markHolds() {
+    private synchronized void change(UnaryOperator<StoreFormat> change) {
+        StoreFormat before = format();
+        StoreFormat after = change.apply(before);
         try {
-            DataDirectory.markHolds(directory);
+            if (!after.equals(before)) {
+                after.write(directory);
+            }
         } catch (IOException e) {
             throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be written");
-        }
-    }
-
-    boolean isEncrypted() throws IOException {
-        return DataDirectory.isEncrypted(directory);
-    }
-
-    public synchronized void markEncrypted() {
-        try {
-            DataDirectory.markEncrypted(directory);
-        } catch (IOException e) {
-            throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be written");
-        }
-    }
-
-    public Base64Mark base64() {
-        return base64;
-    }
-
-    /** Is asked for each chunk, so it reads the file only once. */
-    private final class StoredBase64Mark implements Base64Mark {
-        private volatile boolean isSet;
-
-        StoredBase64Mark() {
-            try {
-                isSet = DataDirectory.decodesBase64(directory);
-            } catch (IOException e) {
-                throw DataDirectory.unusable(directory, e);
-            }
-        }
-
-        @Override
-        public boolean isSet() {
-            return isSet;
-        }
-
-        @Override
-        public void set() {
-            synchronized (FormatMarks.this) {
-                try {
-                    DataDirectory.markBase64(directory);
-                    isSet = true;
-                } catch (IOException e) {
-                    throw new MailException(
-                            MailError.UNAVAILABLE, "The store's format cannot be written");
-                }
-            }
         }
     }
 }

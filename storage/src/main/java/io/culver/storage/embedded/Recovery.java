@@ -39,15 +39,12 @@ public final class Recovery implements LostChanges {
     /** Locks the directory, repairs what a crash has left, and opens the database. */
     public Database open(EmbeddedConfig config) {
         try {
-            boolean isLatest = DataDirectory.prepare(directory);
+            DataDirectory.prepare(directory);
             LastSync synced =
                     LastSync.lock(directory).orElseThrow(() -> DataDirectory.inUse(directory));
             try {
                 prepare(synced);
-                if (!isLatest && config.upgradesFormat()) {
-                    DataDirectory.upgrade(directory);
-                }
-                return Database.open(config, synced, isLatest || config.upgradesFormat());
+                return Database.open(config, synced);
             } catch (IOException | RuntimeException e) {
                 synced.close();
                 throw e;

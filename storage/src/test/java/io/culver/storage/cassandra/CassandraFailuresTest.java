@@ -191,8 +191,7 @@ class CassandraFailuresTest {
                         Duration.ofMillis(500),
                         Duration.ofSeconds(1),
                         CassandraAccess.OPEN,
-                        AcceptedRisks.NONE,
-                        false);
+                        AcceptedRisks.NONE);
         return assertThrows(
                 UnreachableStoreException.class,
                 () ->
@@ -200,7 +199,7 @@ class CassandraFailuresTest {
                                 config,
                                 OpenTelemetry.noop(),
                                 new SimpleMeterRegistry(),
-                                (client, _) -> client));
+                                client -> client));
     }
 
     private static void refused(Executable check, String whatToDo) {

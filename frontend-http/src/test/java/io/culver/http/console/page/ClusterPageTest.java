@@ -126,8 +126,7 @@ class ClusterPageTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                Optional.of(DEGRADED),
-                                Optional.empty()));
+                                Optional.of(DEGRADED)));
         for (String part :
                 List.of(
                         "DEGRADED: users are served",

@@ -18,8 +18,6 @@ import java.util.Optional;
  * @param copySince when this store was restored from a backup, until it is declared the original
  * @param lastBackup when it began; absent before the first one
  * @param health absent before 0.6
- * @param newChunks whether new mail gets the format of {@code cluster upgrade-chunks}; absent if
- *     the store does not respond
  */
 public record ClusterState(
         boolean oneProcess,
@@ -32,8 +30,7 @@ public record ClusterState(
         Optional<Version> version,
         Optional<Instant> copySince,
         Optional<Instant> lastBackup,
-        Optional<Health> health,
-        Optional<Boolean> newChunks) {
+        Optional<Health> health) {
     public enum Readiness {
         READY,
         JOINING,

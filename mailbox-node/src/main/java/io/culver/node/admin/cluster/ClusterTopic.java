@@ -5,7 +5,6 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Round;
-import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.watch.Watches;
 import io.culver.node.admin.lastbackup.LastBackup;
 import io.culver.node.feature.bucket.BucketTopic;
@@ -18,6 +17,7 @@ import io.culver.node.frame.api.Topic;
 import io.culver.node.frame.task.OpenTasks;
 import io.culver.node.frame.task.TaskTopic;
 import io.culver.storage.StoreLayout;
+import io.culver.storage.StoreMarks;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +33,7 @@ public record ClusterTopic(
         Peers peers,
         Watches watches,
         Supplier<StoreLayout> layout,
-        BlobStore blobs,
+        StoreMarks marks,
         StoreCopy copy,
         HoldStore holds,
         Surroundings process,
@@ -50,8 +50,7 @@ public record ClusterTopic(
                             CheckCluster.class,
                             ShowCluster.class,
                             ShowOutage.class,
-                            TuneTables.class,
-                            UpgradeChunks.class),
+                            TuneTables.class),
                     Map.of("cluster", "Shows the state of the cluster."));
 
     public static ClusterTopic of(
@@ -66,11 +65,11 @@ public record ClusterTopic(
                 core.node().peers(),
                 core.watches(),
                 core.mail().store().layout(),
-                core.mail().store().blobs(),
+                core.mail().store().marks(),
                 core.copy(),
                 new HoldStore(
                         core.accounts().store().registry(),
-                        core.mail().store().positions(),
+                        core.mail().store().marks(),
                         core.node().clock()),
                 process,
                 tasks::openFor,

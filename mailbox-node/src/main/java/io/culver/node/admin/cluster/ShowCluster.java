@@ -15,7 +15,6 @@ import io.culver.node.frame.task.OpenTasks;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.routing.Weight;
-import io.culver.storage.Base64Mark;
 import io.culver.storage.StoreLayout;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -74,8 +73,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                 Optional.of(Version.OWN),
                 tasks.flatMap(_ -> on.topic().copy().since()),
                 tasks.flatMap(_ -> on.topic().lastBackup().get()),
-                Optional.of(health),
-                tasks.flatMap(_ -> on.topic().blobs().base64Mark()).map(Base64Mark::isSet));
+                Optional.of(health));
     }
 
     private static List<ClusterState.MailboxNode> mailboxNodes(Ring ring, Call<ClusterTopic> on) {
@@ -180,7 +178,6 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                 .ifPresent(it ->
                         out.line("tasks: %d running, %d waiting", it.running(), it.waiting()));
         printVersions(state, out);
-        state.newChunks().ifPresent(it -> out.line("chunk format: %s", it ? "new" : "old"));
         state.copySince()
                 .ifPresent(it ->
                         out.line(

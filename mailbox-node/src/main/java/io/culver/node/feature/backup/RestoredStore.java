@@ -130,9 +130,9 @@ public final class RestoredStore {
 
     /** A first hold that was placed during the backup is missing in its list of versions. */
     private void markHolds() {
-        var holds = new HoldStore(accounts.registry(), store.positions(), clock);
+        var holds = new HoldStore(accounts.registry(), store.marks(), clock);
         if (holds.matters().stream().findAny().isPresent()) {
-            store.positions().markHolds();
+            store.marks().markHolds();
         }
     }
 

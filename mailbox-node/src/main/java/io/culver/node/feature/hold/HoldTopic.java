@@ -80,7 +80,7 @@ public final class HoldTopic implements Topic {
         store =
                 new HoldStore(
                         core.accounts().store().registry(),
-                        core.mail().store().positions(),
+                        core.mail().store().marks(),
                         core.node().clock());
         matters = new VisibleMatters(store, directory, logs);
         named =
@@ -115,7 +115,7 @@ public final class HoldTopic implements Topic {
     /** Earlier versions cannot read a list of administrators in which one has the right. */
     private void prepareForOfficer() {
         requireObeyed("The right holds");
-        store.positions().markHolds();
+        store.marks().markHolds();
     }
 
     /** Also fails while a node does not answer: it could be too old, and would sweep held mail. */

@@ -42,7 +42,7 @@ record Placing(
         requireRoom(name, existing.isEmpty(), listed.size() + added.size());
         accounts.forEach((id, login) -> requirePlaceable(name, id, login));
 
-        store.positions().markHolds();
+        store.marks().markHolds();
         Instant now = store.clock().instant();
         // The matter keeps nothing yet, but a repeated command must find the same id.
         Matter matter =

@@ -130,7 +130,7 @@ public record TransferTopic(
                         core.accounts().domains(),
                         mail.notices(),
                         node.clock());
-        var holds = new HoldStore(store.registry(), mail.store().positions(), node.clock());
+        var holds = new HoldStore(store.registry(), mail.store().marks(), node.clock());
         var here =
                 new Destination(
                         mail.owners(),

@@ -77,7 +77,7 @@ public record TaskTopic(
                 dispatcher,
                 access.access(),
                 files,
-                core.mail().store().positions()::hasHolds,
+                core.mail().store().marks()::hasHolds,
                 node.clock());
     }
 

@@ -231,7 +231,7 @@ class RestoredStoreIT {
         store.accountLog().close(account);
         assertTrue(directory.delete(entry.login(), Instant.EPOCH));
         var matter = new Matter("0123456789abcdef", new MatterName("order-17"), Instant.now());
-        new HoldStore(store.accounts().registry(), store.positions(), Clock.systemUTC())
+        new HoldStore(store.accounts().registry(), store.marks(), Clock.systemUTC())
                 .accept(account, List.of(Hold.of(matter, entry.login(), Instant.now())));
 
         repair(Instant.now(), NO_DELETIONS);

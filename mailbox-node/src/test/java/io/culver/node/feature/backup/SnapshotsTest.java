@@ -189,6 +189,7 @@ class SnapshotsTest {
                         it.uidls(),
                         it.expiries(),
                         it.positions(),
+                        it.marks(),
                         it.accounts(),
                         it.backup(),
                         it.lostChanges(),

@@ -365,6 +365,7 @@ final class ObjectSimulation {
                             it.uidls(),
                             it.expiries(),
                             it.positions(),
+                            it.marks(),
                             it.accounts(),
                             it.backup(),
                             it.lostChanges(),

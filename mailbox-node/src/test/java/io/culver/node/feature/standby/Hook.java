@@ -18,6 +18,7 @@ import io.culver.mailbox.store.RetentionSettings;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.UidlPages;
+import io.culver.storage.StoreMarks;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
@@ -76,6 +77,7 @@ public interface Hook {
                 it.uidls(),
                 it.expiries(),
                 before(LogPositions.class, it.positions(), hook),
+                before(StoreMarks.class, it.marks(), hook),
                 new AccountStore(
                         before(AccountDirectory.class, accounts.directory(), hook),
                         before(CredentialStore.class, accounts.credentials(), hook),
@@ -105,6 +107,7 @@ public interface Hook {
                 before(UidlPages.class, it.uidls(), hook),
                 before(ExpiryRows.class, it.expiries(), hook),
                 it.positions(),
+                it.marks(),
                 new AccountStore(
                         accounts.directory(),
                         accounts.credentials(),

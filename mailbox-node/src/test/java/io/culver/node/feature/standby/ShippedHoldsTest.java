@@ -96,7 +96,7 @@ class ShippedHoldsTest {
         var credential = new StoredCredential("app", Octets.wrap(new byte[] {1}));
         assertTrue(primary().core.accounts().store().credentials().add(ADA, credential));
         joinAndHold();
-        assertTrue(standby().raw.positions().hasHolds());
+        assertTrue(standby().raw.marks().hasHolds());
         primary().deliver(ADA, "last");
         pair.primary.deleteNow("ada");
         pair.settle();
@@ -220,7 +220,7 @@ class ShippedHoldsTest {
         assertRefused(
                 "until the standby reports",
                 () -> pair.primary.run(HoldDesk.officer(ADAS), Caller.OPERATOR));
-        assertFalse(primary().raw.positions().hasHolds());
+        assertFalse(primary().raw.marks().hasHolds());
         standby().nodes = List.of();
         pair.settle();
         assertEquals(List.of(), pair.primary.hold("ada"));

@@ -114,6 +114,7 @@ class DirectoryEventsTest {
                 store.uidls(),
                 store.expiries(),
                 store.positions(),
+                store.marks(),
                 store.accounts(),
                 store.backup(),
                 lost,

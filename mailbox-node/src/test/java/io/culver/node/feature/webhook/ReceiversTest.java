@@ -198,6 +198,7 @@ class ReceiversTest {
                 store.uidls(),
                 store.expiries(),
                 counted.of(LogPositions.class, store.positions()),
+                store.marks(),
                 new AccountStore(
                         counted.of(AccountDirectory.class, accounts.directory()),
                         accounts.credentials(),

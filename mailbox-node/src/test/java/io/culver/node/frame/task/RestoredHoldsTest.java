@@ -149,6 +149,7 @@ class RestoredHoldsTest extends ExpiredMailFixture {
                         store.uidls(),
                         store.expiries(),
                         store.positions(),
+                        store.marks(),
                         store.accounts(),
                         store.backup(),
                         lost,

@@ -10,7 +10,6 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.storage.Base64Mark;
 import io.culver.storage.Compaction;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,34 +18,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The octets of messages in Cassandra. A chunk is on a quorum when {@link #put} returns. */
 final class CassandraBlobStore implements BlobStore {
+    /** Largest message that is stored beside its meta: 256 of them share a partition. */
+    private static final int SMALL_OCTETS = 16 * 1024;
+
     private final BlobChunkTable table;
     private final MessageMetaTable metas;
-    private final Predicate<DataSize> isBesideMeta;
-    private final RecentRows<Key> recent;
-    private final Base64Mark mark;
 
-    /**
-     * @param isBesideMeta whether new messages of a size have their octets beside their metas
-     */
-    CassandraBlobStore(
-            BlobChunkTable table,
-            MessageMetaTable metas,
-            Predicate<DataSize> isBesideMeta,
-            Base64Mark mark,
-            boolean isCached) {
-        this.mark = mark;
+    private final RecentRows<Key> recent;
+
+    CassandraBlobStore(BlobChunkTable table, MessageMetaTable metas, boolean isCached) {
         this.recent = new RecentRows<>(isCached);
         this.table = table;
         this.metas = metas;
-        this.isBesideMeta = isBesideMeta;
     }
 
     private record Key(BlobId blob, int chunk) {}
+
+    /** Whether new messages of a size have their octets beside their metas. */
+    static boolean isBesideMeta(DataSize size) {
+        return size.octets() <= SMALL_OCTETS;
+    }
 
     @Override
     public void put(BlobId blob, int chunk, Octets octets) {
@@ -57,7 +52,7 @@ final class CassandraBlobStore implements BlobStore {
 
     @Override
     public BlobStore uncached() {
-        return new CassandraBlobStore(table, metas, isBesideMeta, mark, false);
+        return new CassandraBlobStore(table, metas, false);
     }
 
     /** Caches the only chunk of a message that was written beside its meta. */
@@ -93,8 +88,8 @@ final class CassandraBlobStore implements BlobStore {
     }
 
     /**
-     * Small messages are beside their metas, unless they were stored before that was turned on.
-     * Several messages are looked for there first, whatever their sizes, which may be guesses: one
+     * Small messages are beside their metas, unless an earlier release has stored them. Several
+     * messages are looked for there first, whatever their sizes, which may be guesses: one
      * statement finds many, while each chunk needs its own.
      */
     @Override
@@ -105,7 +100,7 @@ final class CassandraBlobStore implements BlobStore {
         messages.forEach((email, blob) -> {
             if (!found.containsKey(blob.id())) {
                 rest.put(email, blob.id());
-                if (isBesideMeta.test(messages.size() > 1 ? DataSize.ZERO : blob.size())) {
+                if (messages.size() > 1 || isBesideMeta(blob.size())) {
                     small.put(email, blob.id());
                 }
             }
@@ -164,10 +159,5 @@ final class CassandraBlobStore implements BlobStore {
     @Override
     public Optional<Compaction> compaction() {
         return Optional.of(table.compaction());
-    }
-
-    @Override
-    public Optional<Base64Mark> base64Mark() {
-        return Optional.of(mark);
     }
 }

@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,7 +42,7 @@ final class CassandraMessageStore implements MessageStore {
     private final SortKeysTable sortKeys;
     private final ThreadLinks threads;
     private final CassandraBlobStore blobs;
-    private final Predicate<DataSize> isBesideMeta;
+
     private final StoreCipher cipher;
 
     /** Has plain metas. */
@@ -51,13 +50,11 @@ final class CassandraMessageStore implements MessageStore {
 
     /**
      * @param blobs caches the octets of new messages
-     * @param isBesideMeta whether to store the octets of a message of this size beside its meta
      */
     CassandraMessageStore(
             CqlClient client,
             MessageMetaTable metas,
             CassandraBlobStore blobs,
-            Predicate<DataSize> isBesideMeta,
             StoreCipher cipher) {
         this.client = client;
         this.cipher = cipher;
@@ -68,7 +65,6 @@ final class CassandraMessageStore implements MessageStore {
         this.sortKeys = new SortKeysTable(client);
         this.threads = new ThreadLinkTable(client);
         this.blobs = blobs;
-        this.isBesideMeta = isBesideMeta;
     }
 
     private record Key(AccountId account, EmailId id) {}
@@ -105,7 +101,7 @@ final class CassandraMessageStore implements MessageStore {
 
     @Override
     public boolean keepsOctets(DataSize size) {
-        return isBesideMeta.test(size);
+        return CassandraBlobStore.isBesideMeta(size);
     }
 
     @Override

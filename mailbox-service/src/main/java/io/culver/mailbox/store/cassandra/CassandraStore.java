@@ -7,23 +7,18 @@ import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.mailbox.store.encryption.StoreCipher;
-import io.culver.model.DataSize;
 import io.culver.storage.LostChanges;
 import io.culver.storage.StoreBackup;
 import io.culver.storage.cassandra.CassandraCluster;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.CqlClient;
-import io.culver.storage.cassandra.KeyspaceBase64Mark;
-import io.culver.storage.cassandra.VersionMark;
+import io.culver.storage.cassandra.KeyspaceMarks;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.UUID;
-import java.util.function.Predicate;
 
 /** A store in a keyspace of a Cassandra cluster, shared by any number of processes. */
 public final class CassandraStore {
-    /** Largest message that is stored beside its meta: 256 of them share a partition. */
-    private static final int SMALL_OCTETS = 16 * 1024;
 
     private CassandraStore() {}
 
@@ -40,7 +35,7 @@ public final class CassandraStore {
             OpenTelemetry telemetry,
             MeterRegistry meters) {
         return CassandraCluster.open(
-                config, telemetry, meters, (client, joins) -> storeOn(client, joins, encryption));
+                config, telemetry, meters, client -> storeOn(client, encryption));
     }
 
     /**
@@ -53,10 +48,7 @@ public final class CassandraStore {
             OpenTelemetry telemetry,
             MeterRegistry meters) {
         return CassandraCluster.open(
-                config,
-                telemetry,
-                meters,
-                (client, joins) -> probed(client, storeOn(client, joins, encryption)));
+                config, telemetry, meters, client -> probed(client, storeOn(client, encryption)));
     }
 
     private static Store probed(CqlClient client, Store store) {
@@ -72,7 +64,7 @@ public final class CassandraStore {
             CassandraConfig config, EncryptionConfig encryption, UUID backup) {
         Store store =
                 CassandraCluster.openToRestore(
-                        config, backup, (client, joins) -> storeOn(client, joins, encryption));
+                        config, backup, client -> storeOn(client, encryption));
         return new Restoring(store, store.accountLog().loadedRows().orElseThrow());
     }
 
@@ -82,22 +74,14 @@ public final class CassandraStore {
     }
 
     /** The store on a keyspace that was opened before. */
-    public static Store storeOn(CqlClient client, boolean joinsSmallMessages) {
-        return storeOn(client, joinsSmallMessages, EncryptionConfig.NONE);
+    public static Store storeOn(CqlClient client) {
+        return storeOn(client, EncryptionConfig.NONE);
     }
 
-    private static Store storeOn(
-            CqlClient client, boolean joinsSmallMessages, EncryptionConfig encryption) {
+    private static Store storeOn(CqlClient client, EncryptionConfig encryption) {
         var metas = new MessageMetaTable(client);
-        Predicate<DataSize> isBesideMeta =
-                size -> joinsSmallMessages && size.octets() <= SMALL_OCTETS;
-        var blobs =
-                new CassandraBlobStore(
-                        new BlobChunkTable(client),
-                        metas,
-                        isBesideMeta,
-                        new KeyspaceBase64Mark(client),
-                        true);
+        var blobs = new CassandraBlobStore(new BlobChunkTable(client), metas, true);
+        var marks = new KeyspaceMarks(client);
         String id = client.readStoreId();
         UUID randomId = client.readRandomId();
         AccountStore accounts = CassandraAccountStore.on(client);
@@ -106,16 +90,12 @@ public final class CassandraStore {
         var objects = new CassandraSnapshotStore(new AccountObjectTable(client));
         var cipher =
                 new StoreCipher(
-                        encryption,
-                        accounts.registry(),
-                        logs,
-                        objects,
-                        () -> VersionMark.markEncrypted(client));
+                        encryption, accounts.registry(), logs, objects, marks::markEncrypted);
         return cipher.above(
                 new Store(
                         logs,
                         objects,
-                        new CassandraMessageStore(client, metas, blobs, isBesideMeta, cipher),
+                        new CassandraMessageStore(client, metas, blobs, cipher),
                         blobs,
                         new IndexManifestTable(client),
                         new ParcelTable(client),
@@ -123,6 +103,7 @@ public final class CassandraStore {
                         new UidlTable(client, times),
                         new ExpiryTable(client, times),
                         new LogPositionTable(client),
+                        marks,
                         accounts,
                         StoreBackup.NONE,
                         LostChanges.NONE,

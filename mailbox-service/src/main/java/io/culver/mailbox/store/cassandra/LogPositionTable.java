@@ -16,7 +16,6 @@ import io.culver.storage.Parallel;
 import io.culver.storage.cassandra.CasOutcome;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
-import io.culver.storage.cassandra.VersionMark;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -231,25 +230,5 @@ final class LogPositionTable implements LogPositions {
     @Override
     public SharedPositionRows shared() {
         return shared;
-    }
-
-    @Override
-    public boolean isSite() {
-        return VersionMark.ofSite(client).isSet();
-    }
-
-    @Override
-    public void markAsSite() {
-        VersionMark.ofSite(client).set(true);
-    }
-
-    @Override
-    public void markHolds() {
-        VersionMark.markHolds(client);
-    }
-
-    @Override
-    public boolean hasHolds() {
-        return VersionMark.ofHolds(client).isSet();
     }
 }

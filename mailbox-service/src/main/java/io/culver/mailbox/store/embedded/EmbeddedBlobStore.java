@@ -10,9 +10,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.storage.Base64Mark;
 import io.culver.storage.FileScrub;
-import io.culver.storage.embedded.Batch;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
 import io.culver.storage.embedded.RowKeys;
@@ -30,10 +28,8 @@ import java.util.Optional;
 final class EmbeddedBlobStore implements BlobStore {
     private final Database database;
     private final SmallMessages small;
-    private final Base64Mark mark;
 
-    EmbeddedBlobStore(Database database, Base64Mark mark) {
-        this.mark = mark;
+    EmbeddedBlobStore(Database database) {
         this.database = database;
         this.small = new SmallMessages(database);
     }
@@ -48,12 +44,6 @@ final class EmbeddedBlobStore implements BlobStore {
         CallSizes.checkChunk(octets);
         database.admitted().requireRoom(octets.shared().length);
         database.putUnsynced(ColumnFamily.CHUNK, key(blob, chunk), octets.shared());
-    }
-
-    /** Adds the first chunk of a blob to a batch. */
-    static void addFirst(BlobId blob, Octets octets, Batch batch) {
-        CallSizes.checkChunk(octets);
-        batch.put(ColumnFamily.CHUNK, key(blob, 0), octets.shared());
     }
 
     @Override
@@ -84,13 +74,10 @@ final class EmbeddedBlobStore implements BlobStore {
         return found;
     }
 
-    /**
-     * Looks in both places whatever the format, as stores keep their rows when they are upgraded.
-     */
+    /** Looks in both places, as stores keep their rows when they are upgraded. */
     @Override
     public Map<BlobId, Octets> beginnings(AccountId account, Map<EmailId, Blob> messages) {
-        Map<EmailId, Octets> byEmail =
-                database.hasLatestFormat() ? small.readable(account, messages.keySet()) : Map.of();
+        Map<EmailId, Octets> byEmail = small.readable(account, messages.keySet());
         Map<BlobId, Octets> found = HashMap.newHashMap(messages.size());
         Map<BlobId, EmailId> rest = new HashMap<>();
         messages.forEach((email, blob) -> {
@@ -153,10 +140,5 @@ final class EmbeddedBlobStore implements BlobStore {
 
     private static byte[] key(BlobId blob, int chunk) {
         return RowKeys.of(blob.value(), chunk);
-    }
-
-    @Override
-    public Optional<Base64Mark> base64Mark() {
-        return Optional.of(mark);
     }
 }

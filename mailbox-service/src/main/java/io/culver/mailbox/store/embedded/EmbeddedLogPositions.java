@@ -8,7 +8,6 @@ import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
-import io.culver.storage.embedded.FormatMarks;
 import io.culver.storage.embedded.LockStripes;
 import io.culver.storage.embedded.RowKeys;
 import io.culver.storage.embedded.SmallTable;
@@ -38,7 +37,7 @@ final class EmbeddedLogPositions implements LogPositions {
     private static final int PAGE = 256;
 
     private final Database database;
-    private final FormatMarks marks;
+
     private final SharedPositionRows shared;
     private final LockStripes locks = new LockStripes();
 
@@ -48,8 +47,8 @@ final class EmbeddedLogPositions implements LogPositions {
      */
     private final Map<Receiver, Set<AccountId>> listed = new ConcurrentHashMap<>();
 
-    EmbeddedLogPositions(Database database, FormatMarks marks) {
-        this.marks = marks;
+    EmbeddedLogPositions(Database database) {
+
         this.database = database;
         shared = new EmbeddedSharedPositionRows(database);
     }
@@ -200,25 +199,5 @@ final class EmbeddedLogPositions implements LogPositions {
     @Override
     public SharedPositionRows shared() {
         return shared;
-    }
-
-    @Override
-    public boolean isSite() {
-        return marks.isSite();
-    }
-
-    @Override
-    public void markAsSite() {
-        marks.markAsSite();
-    }
-
-    @Override
-    public void markHolds() {
-        marks.markHolds();
-    }
-
-    @Override
-    public boolean hasHolds() {
-        return marks.hasHolds();
     }
 }

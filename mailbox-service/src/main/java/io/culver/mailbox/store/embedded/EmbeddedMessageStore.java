@@ -31,9 +31,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Message metas and sort keys in RocksDB, both with the key {@code account email-id}; in the latest
- * format also overviews, which are copies of a part of the metas. Writes are not synchronous: the
- * next append to an account's log makes them durable.
+ * Message metas and sort keys in RocksDB, both with the key {@code account email-id}; also
+ * overviews, which are copies of a part of the metas. Writes are not synchronous: the next append
+ * to an account's log makes them durable.
  */
 final class EmbeddedMessageStore implements MessageStore {
     /** Rows per read. Small, as a read from RocksDB costs little. */
@@ -49,14 +49,14 @@ final class EmbeddedMessageStore implements MessageStore {
     private static final int CARRIED = 8;
 
     private final Database database;
-    private final EmbeddedBlobStore blobs;
+
     private final SmallMessages small;
     private final StoreCipher cipher;
 
-    EmbeddedMessageStore(Database database, EmbeddedBlobStore blobs, StoreCipher cipher) {
+    EmbeddedMessageStore(Database database, StoreCipher cipher) {
         this.cipher = cipher;
         this.database = database;
-        this.blobs = blobs;
+
         this.small = new SmallMessages(database);
     }
 
@@ -67,12 +67,10 @@ final class EmbeddedMessageStore implements MessageStore {
         byte[] sortKeys = sortKeysRow(account, id, meta);
         database.putUnsynced(ColumnFamily.META, key(account, id), metaRow(account, id, stored));
         database.putUnsynced(ColumnFamily.DEFAULT, sortKeysKey(account, id.value()), sortKeys);
-        if (database.hasLatestFormat()) {
-            database.putUnsynced(
-                    ColumnFamily.DEFAULT,
-                    overviewKey(account, id.value()),
-                    overviewRow(account, id, stored));
-        }
+        database.putUnsynced(
+                ColumnFamily.DEFAULT,
+                overviewKey(account, id.value()),
+                overviewRow(account, id, stored));
     }
 
     private byte[] metaRow(AccountId account, EmailId id, byte[] sealed) {
@@ -112,11 +110,7 @@ final class EmbeddedMessageStore implements MessageStore {
     @Override
     public void put(AccountId account, EmailId id, MessageMeta meta, Octets chunk) {
         put(account, id, meta); // first: after a crash, sweeping finds the chunk by its meta
-        if (database.hasLatestFormat()) {
-            small.put(account, id, chunkRow(account, meta, chunk));
-        } else {
-            blobs.put(meta.blob(), 0, chunkRow(account, meta, chunk));
-        }
+        small.put(account, id, chunkRow(account, meta, chunk));
     }
 
     @Override
@@ -136,15 +130,11 @@ final class EmbeddedMessageStore implements MessageStore {
         MessageMeta meta = content.meta();
         Optional<Octets> only = content.chunk().map(it -> chunkRow(account, meta, it));
         byte[] stored = StoredMeta.seal(account, id, meta);
-        if (database.hasLatestFormat()) {
-            batch.put(
-                    ColumnFamily.DEFAULT,
-                    overviewKey(account, id.value()),
-                    overviewRow(account, id, stored));
-            only.ifPresent(chunk -> SmallMessages.add(account, id, chunk, batch));
-        } else {
-            only.ifPresent(chunk -> EmbeddedBlobStore.addFirst(meta.blob(), chunk, batch));
-        }
+        batch.put(
+                ColumnFamily.DEFAULT,
+                overviewKey(account, id.value()),
+                overviewRow(account, id, stored));
+        only.ifPresent(chunk -> SmallMessages.add(account, id, chunk, batch));
         batch.put(ColumnFamily.META, key(account, id), metaRow(account, id, stored));
         batch.put(
                 ColumnFamily.DEFAULT,
@@ -166,9 +156,7 @@ final class EmbeddedMessageStore implements MessageStore {
 
     @Override
     public MetaPage get(AccountId account, List<EmailId> ids, Set<MetaPart> parts) {
-        if (!database.hasLatestFormat()
-                || parts.isEmpty()
-                || !StoredMeta.OVERVIEW.containsAll(parts)) {
+        if (parts.isEmpty() || !StoredMeta.OVERVIEW.containsAll(parts)) {
             return get(account, ids);
         }
         CallSizes.checkIds(ids);

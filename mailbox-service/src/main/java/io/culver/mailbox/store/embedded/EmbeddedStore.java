@@ -35,8 +35,8 @@ public final class EmbeddedStore {
     public static Store open(EmbeddedConfig config, EncryptionConfig encryption) {
         var recovery = new Recovery(config.directory());
         Database database = recovery.open(config);
-        var marks = new FormatMarks(config.directory(), database);
-        var blobs = new EmbeddedBlobStore(database, marks.base64());
+        var marks = new FormatMarks(config.directory());
+
         // No other process can share the store, so its id need not outlast this one.
         String id = "an embedded store (%s)".formatted(UUID.randomUUID());
         var logs = new EmbeddedAccountLog(database);
@@ -49,14 +49,15 @@ public final class EmbeddedStore {
                 new Store(
                         logs,
                         objects,
-                        new EmbeddedMessageStore(database, blobs, cipher),
-                        blobs,
+                        new EmbeddedMessageStore(database, cipher),
+                        new EmbeddedBlobStore(database),
                         new EmbeddedIndexManifests(database),
                         new EmbeddedParcelRows(database, marks),
                         new EmbeddedRetentionSettings(database),
                         new EmbeddedUidlPages(database),
                         new EmbeddedExpiryRows(database),
-                        new EmbeddedLogPositions(database, marks),
+                        new EmbeddedLogPositions(database),
+                        marks,
                         accounts,
                         new EmbeddedBackup(database, marks),
                         recovery,

@@ -7,7 +7,6 @@ import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
 import io.culver.model.Octets;
-import io.culver.storage.Base64Mark;
 import io.culver.storage.Compaction;
 import io.culver.storage.FileScrub;
 import java.util.Collection;
@@ -96,10 +95,5 @@ record EncryptedBlobs(BlobStore stored, StoreCipher cipher) implements BlobStore
     @Override
     public Optional<Compaction> compaction() {
         return stored.compaction();
-    }
-
-    @Override
-    public Optional<Base64Mark> base64Mark() {
-        return stored.base64Mark();
     }
 }

@@ -60,6 +60,7 @@ public final class StoreCipher {
                 stored.uidls(),
                 stored.expiries(),
                 stored.positions(),
+                stored.marks(),
                 new AccountStore(
                         accounts.directory(),
                         accounts.credentials(),

@@ -6,10 +6,8 @@ import io.culver.model.BlobId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.storage.Base64Mark;
 import io.culver.storage.WritePermit;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The octets of messages in memory. */
@@ -40,10 +38,5 @@ final class MemoryBlobStore implements BlobStore {
         for (int chunk = 0; chunk < chunks; chunk++) {
             this.chunks.remove(new Key(blob, chunk));
         }
-    }
-
-    @Override
-    public Optional<Base64Mark> base64Mark() {
-        return Optional.of(Base64Mark.ALWAYS);
     }
 }

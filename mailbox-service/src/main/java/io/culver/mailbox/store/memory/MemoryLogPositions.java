@@ -15,7 +15,6 @@ import java.util.function.Predicate;
 
 /** The positions of receivers, in memory. */
 final class MemoryLogPositions implements LogPositions {
-    private volatile boolean hasHolds;
 
     private record Key(Receiver receiver, AccountId account) {}
 
@@ -70,16 +69,5 @@ final class MemoryLogPositions implements LogPositions {
                 .map(Key::account)
                 .limit(limit)
                 .toList();
-    }
-
-    @Override
-    public void markHolds() {
-        WritePermit.use();
-        hasHolds = true;
-    }
-
-    @Override
-    public boolean hasHolds() {
-        return hasHolds;
     }
 }

@@ -37,6 +37,7 @@ public final class MemoryStore {
                         new MemoryUidlPages(),
                         new MemoryExpiryRows(),
                         new MemoryLogPositions(),
+                        new MemoryMarks(),
                         accounts,
                         StoreBackup.NONE,
                         LostChanges.NONE,

@@ -18,23 +18,18 @@ class CassandraStoreIT extends StoreContracts {
     /** The store of another node, which has nothing cached that the first one wrote. */
     private static Store other;
 
-    /** The store of a node that stores small messages beside their metas. */
-    private static Store joining;
-
     @BeforeAll
     static void open() {
         var config = SharedCassandra.config("store_contracts");
-        SharedCassandra.createAsBeforeSmallMessagesWereJoined(config);
+
         store = SharedCassandra.open(config);
         other = SharedCassandra.open(config);
-        joining = SharedCassandra.open(config.with(config.access(), config.risks(), true));
     }
 
     @AfterAll
     static void close() {
         store.close();
         other.close();
-        joining.close();
     }
 
     @Override
@@ -51,37 +46,15 @@ class CassandraStoreIT extends StoreContracts {
     }
 
     @Nested
-    class SmallMessagesBesideMetas extends ContentsContract {
-        @Override
-        protected Store store() {
-            return joining;
-        }
-    }
-
-    /** While the setting is turned on, or off again, node by node. */
-    @Nested
     class SmallMessagesOfAnotherNode extends ContentsContract {
         @Override
         protected Store store() {
-            return joining;
+            return store;
         }
 
         @Override
         protected Store reader() {
             return other;
-        }
-    }
-
-    @Nested
-    class MessagesFromBeforeTheyWereJoined extends ContentsContract {
-        @Override
-        protected Store store() {
-            return other;
-        }
-
-        @Override
-        protected Store reader() {
-            return joining;
         }
     }
 

@@ -16,6 +16,7 @@ import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
+import io.culver.model.Release;
 import io.culver.model.Span;
 import io.culver.storage.embedded.EmbeddedConfig;
 import java.io.IOException;
@@ -36,65 +37,87 @@ import org.junit.jupiter.api.io.TempDir;
 class StoreFormatsTest {
     private static final int MESSAGES = 100;
     private static final String SECOND = "culver-store 2\n";
-    private static final String THIRD = "culver-store 3\n";
 
     private final AccountId account = new AccountId(UUID.randomUUID());
     private final SequencedMap<EmailId, Blob> contents = new LinkedHashMap<>();
     @TempDir private Path folder;
     private Path directory;
 
+    /** Format 2 has small messages among the chunks, by their blob ids. */
     @BeforeEach
     void fillAStoreOfTheSecondFormat() throws IOException {
         directory = Files.createDirectory(folder.resolve("store"));
         Files.writeString(directory.resolve("FORMAT"), SECOND);
-        try (Store store = open(false)) {
-            add(store);
+        try (Store store = open()) {
+            add(store, false);
         }
     }
 
     @Test
-    void keepsRowsWhereEarlierVersionsFindThem() throws IOException {
-        try (Store store = open(false)) {
-            assertEquals(MESSAGES, foundByBlobIds(store));
+    void readingAndABackupSetNoMark() throws IOException {
+        try (Store store = open()) {
             assertHasAll(store);
             store.backup().writeTo(folder.resolve("backup"));
         }
-        assertEquals(SECOND, Files.readString(directory.resolve("FORMAT")));
-        assertEquals(SECOND, Files.readString(folder.resolve("backup/FORMAT")));
+        assertEquals(SECOND, formatOf(directory));
+        assertEquals(SECOND, formatOf(folder.resolve("backup")));
     }
 
     @Test
     void readsTheRowsOfBothFormatsAfterAnUpgrade() throws IOException {
-        try (Store store = open(true)) {
-            add(store);
+        try (Store store = open()) {
+            store.marks().raiseTo(Release.V0_7);
+            add(store, true);
         }
-        assertEquals(THIRD, Files.readString(directory.resolve("FORMAT")));
-        try (Store store = open(false)) {
-            add(store);
+        assertEquals("culver-store 35\n", formatOf(directory));
+
+        try (Store store = open()) {
             assertEquals(MESSAGES, foundByBlobIds(store));
             assertHasAll(store);
         }
+    }
+
+    /** Release 0.7 reads the numbers up to 65. */
+    @Test
+    void theMarkOfAReleaseKeepsTheOthersAndGoesIntoBackups() throws IOException {
+        try (Store store = open()) {
+            store.marks().markAsSite();
+            store.marks().raiseTo(Release.V0_8);
+            store.marks().raiseTo(Release.V0_7);
+            assertEquals(Release.V0_8, store.marks().release());
+            store.backup().writeTo(folder.resolve("backup"));
+
+            store.marks().lowerTo(Release.V0_7);
+            assertEquals(Release.V0_7, store.marks().release());
+        }
+        assertEquals("culver-store 8039\n", formatOf(folder.resolve("backup")));
+        assertEquals("culver-store 39\n", formatOf(directory));
     }
 
     /** An empty file is written again with the second format. */
     @Test
     void readsNewRowsWhateverTheFileSays() throws IOException {
-        try (Store store = open(true)) {
-            add(store);
+        try (Store store = open()) {
+            add(store, true);
         }
         Files.writeString(directory.resolve("FORMAT"), "");
-        try (Store store = open(false)) {
+
+        try (Store store = open()) {
             assertHasAll(store);
         }
     }
 
-    private Store open(boolean upgradesFormat) {
+    private static String formatOf(Path store) throws IOException {
+        return Files.readString(store.resolve("FORMAT"));
+    }
+
+    private Store open() {
         var memory = DataSize.ofMebibytes(8);
-        return EmbeddedStore.open(new EmbeddedConfig(directory, memory, memory, upgradesFormat));
+        return EmbeddedStore.open(new EmbeddedConfig(directory, memory, memory));
     }
 
     /** Adds one message by itself, and the others together. */
-    private void add(Store store) {
+    private void add(Store store, boolean isByEmailId) {
         List<NewContent> added = new ArrayList<>();
         for (int i = 0; i < MESSAGES; i++) {
             var email = new EmailId(contents.size() + 1);
@@ -107,7 +130,7 @@ class StoreFormatsTest {
                             new PendingWrites(Runnable::run),
                             blob,
                             new DataSize(octets.length),
-                            true);
+                            isByEmailId);
             writer.write(ByteBuffer.wrap(octets));
             added.add(new NewContent(email, writer.finish(), writer.whole()));
             contents.put(email, new Blob(blob, new DataSize(octets.length)));

@@ -10,7 +10,6 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.feature.bucket.domain.Label;
 import io.culver.node.feature.bucket.domain.Parcel;
-import io.culver.storage.Base64Mark;
 import io.culver.storage.Compaction;
 import io.culver.storage.FileScrub;
 import java.util.Collections;
@@ -235,10 +234,5 @@ public final class ParcelBlobs implements BlobStore {
     @Override
     public Optional<Compaction> compaction() {
         return rows.compaction();
-    }
-
-    @Override
-    public Optional<Base64Mark> base64Mark() {
-        return rows.base64Mark();
     }
 }

@@ -4,10 +4,10 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.CoreSections;
-import io.culver.mailbox.store.LogPositions;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.node.frame.api.Table;
+import io.culver.storage.StoreMarks;
 import io.culver.storage.catalogue.Section;
 import java.time.Clock;
 import java.time.Instant;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The holds of accounts, and the rows of their matters. Keeps nothing in memory. Thread-safe. */
-public record HoldStore(Registry registry, LogPositions positions, Clock clock) {
+public record HoldStore(Registry registry, StoreMarks marks, Clock clock) {
     private static final int PAGE = 25;
 
     /**
@@ -173,7 +173,7 @@ public record HoldStore(Registry registry, LogPositions positions, Clock clock) 
         if (holds.isEmpty()) {
             return;
         }
-        positions.markHolds();
+        marks.markHolds();
         for (Hold hold : holds) {
             change(account, hold.matter(), stored -> Optional.of(merged(stored, hold)));
         }

@@ -35,8 +35,8 @@ public record ShippedHolds(StandbyNode node) {
     /** Makes sure that no node of this site deletes what a hold keeps. */
     public void requireObeyed() {
         node.core().node().peers().require(Release.V0_5, "A record of the other site");
-        if (!node.store().positions().hasHolds()) {
-            node.store().positions().markHolds();
+        if (!node.store().marks().hasHolds()) {
+            node.store().marks().markHolds();
         }
     }
 
@@ -113,7 +113,7 @@ public record ShippedHolds(StandbyNode node) {
      */
     public Optional<Instant> time() {
         Site site = node.here().site().known();
-        if (!node.store().positions().hasHolds() || node.owners().guard().isPaused()) {
+        if (!node.store().marks().hasHolds() || node.owners().guard().isPaused()) {
             return Optional.empty();
         }
         return site.serves()

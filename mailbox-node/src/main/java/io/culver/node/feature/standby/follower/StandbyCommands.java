@@ -60,7 +60,7 @@ public record StandbyCommands(StandbyNode node) {
                     MailError.CANNOT,
                     "This site lacks the primary's first key of culver.mailbox.credential-keys: copy that file, and restart");
         }
-        node.here().plain().positions().markAsSite();
+        node.here().plain().marks().markAsSite();
         node.here().names().beginRecording();
         node.here().formers().note();
         new FormerSites(node).learn(formers, Instant.MIN);

@@ -40,7 +40,7 @@ public record PrimaryCommands(
                 new Site.Standby(
                         name, node.clock().instant(), Invitation.hash(secret), Optional.empty());
         requireRoom(here.site().current(), name);
-        here.plain().positions().markAsSite();
+        here.plain().marks().markAsSite();
         here.names().beginRecording();
         Site site = here.site().update(stored -> withStandby(stored, standby, installation));
         here.site().awaitNotice(pause);

@@ -2,7 +2,6 @@ package io.culver.node.feature.standby.primary;
 
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.codec.meta.StoredMeta;
-import io.culver.mailbox.ingest.ChunkFormat;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MessageStore;
@@ -68,8 +67,8 @@ public record ShippedContents(MessageStore metas, BlobStore blobs) {
                                     unlessLost(() -> blobs.beginnings(account, Map.of(email, blob)))
                                             .map(it -> it.get(blob.id())));
             for (int index = 0; chunk.isPresent(); index++) {
-                Octets sent = ChunkFormat.forOtherStores(blob.id(), index, chunk.get());
-                out.accept(new AccountPart.Content(email, meta, index, List.of(sent)));
+
+                out.accept(new AccountPart.Content(email, meta, index, List.of(chunk.get())));
                 int next = index + 1;
                 chunk =
                         next < blob.chunks()

@@ -34,7 +34,7 @@ record LostHolds(Rescue rescue) {
     private HoldStore store() {
         return new HoldStore(
                 rescue.here().guardedAccounts().registry(),
-                rescue.node().store().positions(),
+                rescue.node().store().marks(),
                 rescue.node().core().node().clock());
     }
 

@@ -2,13 +2,13 @@ package io.culver.node.feature.standby.store;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.owner.Pause;
-import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.work.Step;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.frame.api.Table;
 import io.culver.node.frame.api.TextForms;
+import io.culver.storage.StoreMarks;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public final class KnownSite {
 
     private final Table<Site> table;
     private final RoleNotices notices;
-    private final LogPositions positions;
+    private final StoreMarks marks;
     private final Clock clock;
     private final boolean isOnlyNode;
     private final List<Consumer<Site>> listeners = new CopyOnWriteArrayList<>();
@@ -40,12 +40,12 @@ public final class KnownSite {
     KnownSite(
             Table<Site> table,
             RoleNotices notices,
-            LogPositions positions,
+            StoreMarks marks,
             Clock clock,
             boolean isOnlyNode) {
         this.table = table;
         this.notices = notices;
-        this.positions = positions;
+        this.marks = marks;
         this.clock = clock;
         this.isOnlyNode = isOnlyNode;
     }
@@ -114,7 +114,7 @@ public final class KnownSite {
         try {
             return table.find(NAME).orElse(Site.ALONE);
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION || positions.isSite()) {
+            if (failure.error() != MailError.CORRUPTION || marks.isSite()) {
                 throw failure;
             }
             return Site.ALONE;

@@ -50,7 +50,7 @@ public final class SiteStore {
                 node.peers().equals(Peers.NONE)
                         && plain.layout().get().kind() != StoreLayout.Kind.CASSANDRA;
         var notices = new RoleNotices(accounts.registry(), node.peers(), node.clock());
-        site = new KnownSite(rows.sites(), notices, plain.positions(), node.clock(), isOnlyNode);
+        site = new KnownSite(rows.sites(), notices, plain.marks(), node.clock(), isOnlyNode);
         suspension = new StoredSuspension(accounts.registry(), site, node.random());
         formers = new FormerPrimaries(rows, site, node.clock());
         changes = new ChangeList(plain.positions(), accounts.registry(), node.random());
@@ -84,6 +84,7 @@ public final class SiteStore {
                         new GuardedSettings.Pages(plain.uidls(), guard),
                         new GuardedSettings.Expiries(plain.expiries(), guard),
                         plain.positions(),
+                        plain.marks(),
                         GuardedAccounts.of(accounts, guard, catalogue),
                         plain.backup(),
                         plain.lostChanges(),

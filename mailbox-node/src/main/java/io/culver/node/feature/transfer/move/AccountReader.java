@@ -8,7 +8,6 @@ import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.ObjectId;
-import io.culver.mailbox.ingest.ChunkFormat;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
@@ -156,8 +155,7 @@ public final class AccountReader {
         int count = meta.blob().chunks();
         int first = 0;
         BlobId blob = meta.blob().id();
-        List<Octets> piece =
-                new ArrayList<>(List.of(ChunkFormat.forOtherStores(blob, 0, beginning)));
+        List<Octets> piece = new ArrayList<>(List.of(beginning));
         for (int next = 1; next < count; next++) {
             if (piece.size() == MailboxLimits.PENDING_WRITES) {
                 out.accept(new AccountPart.Content(email, meta, first, piece));
@@ -168,7 +166,7 @@ public final class AccountReader {
             if (chunk.isEmpty()) {
                 break;
             }
-            piece.add(ChunkFormat.forOtherStores(blob, next, chunk.get()));
+            piece.add(chunk.get());
         }
         out.accept(new AccountPart.Content(email, meta, first, piece));
     }
