@@ -20,7 +20,17 @@ public final class LimitException extends MailException {
 
     /** A refusal that sheds load, with the time to wait. */
     public LimitException(Enum<?> limit, MailError error, String text, Duration retryAfter) {
-        super(error, text, retryAfter);
+        this(limit, error, Reason.NONE, text, retryAfter);
+    }
+
+    /** A refusal whose cause callers act on. */
+    public LimitException(Enum<?> limit, Cause cause) {
+        this(limit, cause.error(), cause, cause.text(), Duration.ZERO);
+    }
+
+    private LimitException(
+            Enum<?> limit, MailError error, Reason reason, String text, Duration retryAfter) {
+        super(error, reason, text, retryAfter);
         this.limit = limit.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -13,23 +13,34 @@ public sealed class MailException extends RuntimeException permits LimitExceptio
     /** The time to wait after {@code UNAVAILABLE} if the service has named none. */
     private static final Duration USUAL_WAIT = Duration.ofSeconds(10);
 
-    /** Identifies the cause between processes, also those of earlier versions. */
-    private static final String DISK_FULL = "The store's disk is full";
-
     private final MailError error;
+    private final Reason reason;
     private final Duration retryAfter;
 
     public MailException(MailError error, String text) {
-        this(error, text, Duration.ZERO);
+        this(error, Reason.NONE, text);
+    }
+
+    public MailException(MailError error, Reason reason, String text) {
+        this(error, reason, text, Duration.ZERO);
     }
 
     /**
      * @param retryAfter how long an overloaded service wants its caller to wait; otherwise zero
      */
-    public MailException(MailError error, String text, Duration retryAfter) {
+    public MailException(MailError error, Reason reason, String text, Duration retryAfter) {
         super(text, null, false, false);
         this.error = error;
+        this.reason = reason;
         this.retryAfter = retryAfter;
+    }
+
+    /** A change was begun, and its result is not known. */
+    public static MailException outcomeUnknown() {
+        return new MailException(
+                MailError.OUTCOME_UNKNOWN,
+                new Reason.AfterWrite(Reason.NONE),
+                "The change may or may not have been made");
     }
 
     /** For a wait that was interrupted. The thread stays interrupted. */
@@ -38,20 +49,18 @@ public sealed class MailException extends RuntimeException permits LimitExceptio
         return new MailException(MailError.UNAVAILABLE, "Interrupted");
     }
 
-    /** A write has failed for lack of room. */
-    public static MailException diskFull() {
-        return new MailException(MailError.UNAVAILABLE, DISK_FULL);
-    }
-
-    /** The room that is left is kept for deleting. */
-    public static MailException noRoomForMail() {
-        return new MailException(
-                MailError.UNAVAILABLE, DISK_FULL + ": new mail must wait until room is freed");
-    }
-
-    /** Whether this is {@link #diskFull} or {@link #noRoomForMail}. */
+    /** Whether the request was not carried out for lack of room. */
     public boolean isDiskFull() {
-        return error == MailError.UNAVAILABLE && String.valueOf(getMessage()).startsWith(DISK_FULL);
+        return error == MailError.UNAVAILABLE && has(Cause.DISK_FULL);
+    }
+
+    /** Whether the request has failed for this cause, before or after a write. */
+    public boolean has(Cause cause) {
+        Reason first = reason;
+        while (first instanceof Reason.AfterWrite(Reason failure)) {
+            first = failure;
+        }
+        return first == cause;
     }
 
     /** Whether the service refused the request to shed load, and has named a time to wait. */
@@ -71,14 +80,23 @@ public sealed class MailException extends RuntimeException permits LimitExceptio
 
     /** This failure, as that of a request which has already written something. */
     public MailException afterWrite() {
-        String text = String.valueOf(getMessage());
-        return isTemporary()
-                ? new MailException(
-                        MailError.OUTCOME_UNKNOWN,
-                        text.contains("may or may not")
-                                ? text
-                                : text + "; the change may or may not have been made")
-                : this;
+        if (!isTemporary() || reason instanceof Reason.AfterWrite) {
+            return this;
+        }
+        return new MailException(
+                MailError.OUTCOME_UNKNOWN,
+                new Reason.AfterWrite(reason),
+                getMessage() + "; the change may or may not have been made");
+    }
+
+    /** A refusal with the same error and reason, in other words. */
+    public MailException withText(String text) {
+        return new MailException(error, reason, text);
+    }
+
+    /** A refusal with the same error and text, for a more exact reason. */
+    MailException withReason(Reason exact) {
+        return new MailException(error, exact, String.valueOf(getMessage()));
     }
 
     /**
@@ -92,5 +110,9 @@ public sealed class MailException extends RuntimeException permits LimitExceptio
 
     public MailError error() {
         return error;
+    }
+
+    public Reason reason() {
+        return reason;
     }
 }

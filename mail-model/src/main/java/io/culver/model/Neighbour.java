@@ -1,12 +1,7 @@
 package io.culver.model;
 
-import java.util.Arrays;
-
-/**
- * What a mailbox node depends on, and another mailbox node may still reach. The texts identify the
- * failure between processes, also those of earlier versions.
- */
-public enum Neighbour {
+/** What a mailbox node depends on, and another mailbox node may still reach. */
+public enum Neighbour implements Reason {
     STORE("The store does not answer"),
     BUCKET("Old mail cannot be read now"),
     LDAP("The LDAP directory is unavailable");
@@ -19,11 +14,6 @@ public enum Neighbour {
 
     /** The refusal if this neighbour does not answer. */
     public MailException failure() {
-        return new MailException(MailError.UNAVAILABLE, text);
-    }
-
-    /** Whether this is the text of a {@link #failure}. */
-    public static boolean isFailure(String text) {
-        return Arrays.stream(values()).anyMatch(it -> it.text.equals(text));
+        return new MailException(MailError.UNAVAILABLE, this, text);
     }
 }

@@ -3,6 +3,7 @@ package io.culver.proto;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Reason;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -13,16 +14,17 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates refusals to gRPC statuses and back. The status code is approximate, for tools that
- * know only gRPC; a trailer has the exact {@link MailError}.
+ * know only gRPC; trailers have the exact {@link MailError} and the {@link Reason}.
  */
 public final class GrpcErrors {
     private static final Metadata.Key<String> ERROR =
             Metadata.Key.of("culver-error", Metadata.ASCII_STRING_MARSHALLER);
 
+    private static final Metadata.Key<String> REASON =
+            Metadata.Key.of("culver-reason", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> RETRY_AFTER =
             Metadata.Key.of("culver-retry-after-seconds", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -35,7 +37,7 @@ public final class GrpcErrors {
         return status(refusal).asRuntimeException(trailers(refusal));
     }
 
-    /** Overload is not sent as UNAVAILABLE, after which earlier versions repeat reads at once. */
+    /** Overload is not sent as UNAVAILABLE, which callers take for a lost node. */
     static Status status(MailException refusal) {
         Status.Code code =
                 refusal.isOverload() ? Status.Code.RESOURCE_EXHAUSTED : code(refusal.error());
@@ -45,6 +47,7 @@ public final class GrpcErrors {
     static Metadata trailers(MailException refusal) {
         Metadata trailers = new Metadata();
         trailers.put(ERROR, refusal.error().name());
+        trailers.put(REASON, ReasonCodec.encode(refusal.reason()));
         if (refusal.isOverload()) {
             trailers.put(RETRY_AFTER, Long.toString(refusal.retryAfter().toSeconds()));
         }
@@ -158,16 +161,25 @@ public final class GrpcErrors {
     /** The refusal that a Culver service sent; empty for other failures. */
     public static Optional<MailException> refusal(StatusRuntimeException failure) {
         Metadata trailers = failure.getTrailers();
-        String name = trailers == null ? null : trailers.get(ERROR);
+        if (trailers == null) {
+            return Optional.empty();
+        }
+        String name = trailers.get(ERROR);
         String text = Objects.requireNonNullElse(failure.getStatus().getDescription(), "refused");
         return Arrays.stream(MailError.values())
                 .filter(error -> error.name().equals(name))
-                .map(error -> new MailException(error, text, retryAfter(trailers)))
-                .findFirst();
+                .findFirst()
+                .map(error -> refusal(error, text, trailers));
     }
 
-    private static Duration retryAfter(@Nullable Metadata trailers) {
-        String seconds = trailers == null ? null : trailers.get(RETRY_AFTER);
+    private static MailException refusal(MailError error, String text, Metadata trailers) {
+        String sent = trailers.get(REASON);
+        Reason reason = sent == null ? SentencesOf07.reason(error, text) : ReasonCodec.decode(sent);
+        return new MailException(error, reason, text, retryAfter(trailers));
+    }
+
+    private static Duration retryAfter(Metadata trailers) {
+        String seconds = trailers.get(RETRY_AFTER);
         return seconds != null && seconds.matches("[0-9]{1,4}")
                 ? Duration.ofSeconds(Long.parseLong(seconds))
                 : Duration.ZERO;

@@ -227,7 +227,8 @@ public final class Recipients {
                         .log(
                                 "No account can be made for a user of the directory; their mail waits");
             }
-            throw new MailException(MailError.LIMIT, String.valueOf(failure.getMessage()));
+            throw new MailException(
+                    MailError.LIMIT, failure.reason(), String.valueOf(failure.getMessage()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.culver.accounts.limits;
 
+import io.culver.model.Cause;
 import io.culver.model.LimitException;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -11,7 +12,7 @@ import java.time.Duration;
  */
 public enum AccountLimit {
     LOST_RACES(MailError.UNAVAILABLE, "The account is busy elsewhere"),
-    HASHING_WAIT(MailError.UNAVAILABLE, "Too many logins at the moment; retry in 30 seconds"),
+    HASHING_WAIT(Cause.TOO_MANY_LOGINS.error(), Cause.TOO_MANY_LOGINS.text()),
     ALIASES(MailError.LIMIT, "The account has too many aliases"),
     APP_PASSWORDS(MailError.LIMIT, "Too many app passwords"),
     GROUPS(MailError.LIMIT, "The user is in too many groups"),
@@ -32,7 +33,9 @@ public enum AccountLimit {
     }
 
     public MailException refusal() {
-        return new LimitException(this, error, text);
+        return this == HASHING_WAIT
+                ? new LimitException(this, Cause.TOO_MANY_LOGINS)
+                : new LimitException(this, error, text);
     }
 
     /** A refusal that adds the figures. */

@@ -7,16 +7,17 @@ import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.SignOnRefusal;
 import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.ScramChallenge;
-import io.culver.model.login.SignOnRefusal;
 import io.culver.proto.log.AuditLine;
 import io.culver.proto.log.LogFacts;
 import java.time.Instant;
@@ -67,7 +68,7 @@ public final class Authenticator {
 
     private void requireUnsuspended(LoginName user) {
         if (isSuspended.test(user)) {
-            throw SignOnRefusal.suspended();
+            throw Cause.SUSPENDED_DOMAIN.refusal();
         }
     }
 

@@ -133,7 +133,7 @@ public final class HttpLogins {
                     mechanism,
                     user,
                     hasFailed ? LoginLog.Result.FAILED : LoginLog.Result.UNAVAILABLE,
-                    String.valueOf(refusal.getMessage()));
+                    refusal);
             if (hasFailed) {
                 admission.loginFailed(address, user);
             }

@@ -2,7 +2,8 @@ package io.culver.imap.base;
 
 import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.State;
-import io.culver.model.login.SignOnRefusal;
+import io.culver.model.Cause;
+import io.culver.model.MailException;
 import io.culver.proto.log.AuditLine;
 import io.culver.proto.log.LogFacts;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -64,12 +65,20 @@ final class LoginLog {
     void ended(
             HttpLogins.Client client, String mechanism, String user, Result result, String reason) {
         count(mechanism, result);
-        new AuditLine(client.address())
-                .event(CATEGORY, "login", result == Result.OK)
-                .reason(reason)
-                .with("mechanism", mechanism)
-                .with("user.name", user)
-                .log(SignOnRefusal.isSuspension(reason) ? Result.REFUSED.message : result.message);
+        line(client, mechanism, user, result, reason).log(result.message);
+    }
+
+    /** Records that the store has refused the login of a client of HTTP. */
+    void ended(
+            HttpLogins.Client client,
+            String mechanism,
+            String user,
+            Result result,
+            MailException refusal) {
+        count(mechanism, result);
+        Result logged = refusal.has(Cause.SUSPENDED_DOMAIN) ? Result.REFUSED : result;
+        line(client, mechanism, user, result, String.valueOf(refusal.getMessage()))
+                .log(logged.message);
     }
 
     private void count(String mechanism, Result result) {
@@ -90,6 +99,15 @@ final class LoginLog {
         return new AuditLine(session.peer().address())
                 .event(CATEGORY, action, isSuccess)
                 .with("tls.version", tls);
+    }
+
+    private static AuditLine line(
+            HttpLogins.Client client, String mechanism, String user, Result result, String reason) {
+        return new AuditLine(client.address())
+                .event(CATEGORY, "login", result == Result.OK)
+                .reason(reason)
+                .with("mechanism", mechanism)
+                .with("user.name", user);
     }
 
     private static String version(String protocol) {

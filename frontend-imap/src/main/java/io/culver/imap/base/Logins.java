@@ -16,13 +16,13 @@ import io.culver.imap.protocol.Status;
 import io.culver.imap.store.Account;
 import io.culver.imap.store.LoginResult;
 import io.culver.imap.store.MailStore;
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NameForm;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
-import io.culver.model.login.SignOnRefusal;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -127,7 +127,7 @@ final class Logins {
                     end(Result.UNAVAILABLE, reason);
                     throw refusal;
                 }
-                end(SignOnRefusal.isSuspension(reason) ? Result.REFUSED : Result.FAILED, reason);
+                end(refusal.has(Cause.SUSPENDED_DOMAIN) ? Result.REFUSED : Result.FAILED, reason);
                 return refuse(out);
             } catch (RuntimeException fault) {
                 end(Result.UNAVAILABLE, "Internal error");

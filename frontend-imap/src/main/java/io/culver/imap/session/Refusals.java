@@ -18,6 +18,7 @@ import static io.culver.imap.protocol.Code.USEATTR;
 
 import io.culver.imap.protocol.Reply;
 import io.culver.imap.protocol.Status;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.SessionEndReason;
@@ -25,9 +26,6 @@ import java.util.Objects;
 
 /** Translates errors of the store into responses. RFC 5530 §3, RFC 9051 §7.1 */
 final class Refusals {
-
-    /** How mailbox nodes of all versions refuse a password that they cannot hash in time. */
-    private static final String TOO_MANY_LOGINS = "Too many logins at the moment";
 
     private Refusals() {}
 
@@ -51,14 +49,10 @@ final class Refusals {
         if (refusal.error() == MailError.AUTHENTICATION_FAILED) {
             return replyTo(refusal);
         }
-        return isFlood(refusal)
-                ? Reply.no(UNAVAILABLE, TOO_MANY_LOGINS + "; retry in 30 seconds")
+        // Other reasons, such as the outage of a directory, are not for clients without a login.
+        return refusal.has(Cause.TOO_MANY_LOGINS)
+                ? Reply.no(UNAVAILABLE, Cause.TOO_MANY_LOGINS.text())
                 : unavailable(refusal);
-    }
-
-    /** Other reasons, such as the outage of a directory, are not for clients without a login. */
-    private static boolean isFlood(MailException refusal) {
-        return reason(refusal).startsWith(TOO_MANY_LOGINS);
     }
 
     static Reply replyTo(MailException refusal) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.lmtp.auth.Outcome.Kind;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.Identity;
@@ -63,17 +64,20 @@ final class Login {
         } catch (EndedException ended) {
             return Outcome.of(ended.kind, user, String.valueOf(ended.getMessage()));
         } catch (MailException refusal) {
-            boolean isWrong = refusal.error() == MailError.AUTHENTICATION_FAILED;
-            return Outcome.of(
-                    isWrong ? Kind.FAILED : Kind.UNAVAILABLE,
-                    user,
-                    String.valueOf(refusal.getMessage()));
+            return Outcome.of(kindOf(refusal), user, String.valueOf(refusal.getMessage()));
         } catch (RuntimeException fault) {
             log.atWarn()
                     .setCause(fault)
                     .log("Login not checked because of a fault; the user must try again");
             return Outcome.of(Kind.UNAVAILABLE, user, "Internal error");
         }
+    }
+
+    private static Kind kindOf(MailException refusal) {
+        if (refusal.has(Cause.SUSPENDED_DOMAIN)) {
+            return Kind.SUSPENDED;
+        }
+        return refusal.error() == MailError.AUTHENTICATION_FAILED ? Kind.FAILED : Kind.UNAVAILABLE;
     }
 
     private Sasl.Claim claim(String initial) {

@@ -16,6 +16,11 @@ record Outcome(Kind kind, String user, Optional<AccountId> account, String reaso
         OK,
         /** The credential is wrong. */
         FAILED,
+        /**
+         * The credential is right, but its domain is suspended. The client learns only of a
+         * failure.
+         */
+        SUSPENDED,
         /** The credential was not checked, as there were too many wrong ones. */
         REJECTED,
         /** The request is malformed, or its mechanism is not accepted. */
@@ -41,7 +46,7 @@ record Outcome(Kind kind, String user, Optional<AccountId> account, String reaso
         String temporary = "\ttemp\tcode=temp_fail\treason=";
         return switch (kind) {
                     case OK -> "OK\t" + id + "\tuser=" + user;
-                    case FAILED -> "FAIL\t" + id + shownUser();
+                    case FAILED, SUSPENDED -> "FAIL\t" + id + shownUser();
                     case REJECTED ->
                             "FAIL\t"
                                     + id

@@ -2,7 +2,6 @@ package io.culver.lmtp.auth;
 
 import io.culver.model.AccountId;
 import io.culver.model.login.LoginClient;
-import io.culver.model.login.SignOnRefusal;
 import io.culver.proto.log.AuditLine;
 import io.culver.proto.log.LogFacts;
 import io.micrometer.core.instrument.Counter;
@@ -32,7 +31,7 @@ final class SenderLog {
         String result =
                 switch (outcome.kind()) {
                     case OK -> "ok";
-                    case FAILED, REJECTED -> "failed";
+                    case FAILED, SUSPENDED, REJECTED -> "failed";
                     case REFUSED -> "refused";
                     case UNAVAILABLE -> "unavailable";
                     case ABANDONED -> "abandoned";
@@ -40,7 +39,7 @@ final class SenderLog {
         boolean isOk = outcome.kind() == Outcome.Kind.OK;
         String mechanism = mechanisms.contains(client.mechanism()) ? client.mechanism() : "other";
         meters.counter("lmtp_logins_total", "mechanism", mechanism, "result", result).increment();
-        String word = SignOnRefusal.isSuspension(outcome.reason()) ? "refused" : result;
+        String word = outcome.kind() == Outcome.Kind.SUSPENDED ? "refused" : result;
         new AuditLine(null)
                 .with(
                         "source.ip",

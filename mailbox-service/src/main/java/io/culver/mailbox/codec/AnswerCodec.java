@@ -4,6 +4,7 @@ import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.OpWindow.Remembered;
 import io.culver.mailbox.domain.RequestDigest;
 import io.culver.model.AppendResult;
+import io.culver.model.Cause;
 import io.culver.model.CopyResult;
 import io.culver.model.ExpungeResult;
 import io.culver.model.ModSeq;
@@ -12,7 +13,6 @@ import io.culver.proto.IdCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.UidSetCodec;
 import io.culver.proto.storage.v1.CheckpointProto;
-import io.culver.storage.codec.ChecksummedFrame;
 import java.time.Instant;
 
 /** Encodes remembered requests and their answers. */
@@ -94,7 +94,7 @@ final class AnswerCodec {
                             seq,
                             NumberCodec.emailId(message.getReserved().getFirst()),
                             message.getReserved().getCount());
-            case ANSWER_NOT_SET -> throw ChecksummedFrame.newer();
+            case ANSWER_NOT_SET -> throw Cause.NEWER_FORMAT.refusal();
         };
     }
 }

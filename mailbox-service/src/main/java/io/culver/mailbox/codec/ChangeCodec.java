@@ -3,6 +3,7 @@ package io.culver.mailbox.codec;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.NewMailbox;
 import io.culver.mailbox.domain.NewMessage;
+import io.culver.model.Cause;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.ThreadId;
@@ -197,7 +198,7 @@ final class ChangeCodec {
                     new Change.AclChanged(
                             NumberCodec.mailboxId(entry.getAclChanged().getMailboxId()),
                             AclCodec.decode(entry.getAclChanged().getEntry()));
-            case CHANGE_NOT_SET -> throw ChecksummedFrame.newer();
+            case CHANGE_NOT_SET -> throw Cause.NEWER_FORMAT.refusal();
         };
     }
 

@@ -9,13 +9,13 @@ import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.EntryHash;
 import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
-import io.culver.storage.codec.ChecksummedFrame;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -115,7 +115,7 @@ final class AccountVerifier {
 
     private boolean requireCorruption(MailException failure) {
         failure.rethrowUnless(MailError.CORRUPTION);
-        hasNewer |= ChecksummedFrame.isNewer(failure);
+        hasNewer |= failure.has(Cause.NEWER_FORMAT);
         return true;
     }
 

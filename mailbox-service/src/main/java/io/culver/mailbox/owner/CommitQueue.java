@@ -161,11 +161,7 @@ final class CommitQueue {
             // Whatever went wrong, no caller waits for ever.
             group.stream()
                     .filter(it -> !it.hasEnded() && !later.contains(it))
-                    .forEach(it ->
-                            it.fail(
-                                    new MailException(
-                                            MailError.OUTCOME_UNKNOWN,
-                                            "The change may or may not have been made")));
+                    .forEach(it -> it.fail(MailException.outcomeUnknown()));
         }
     }
 

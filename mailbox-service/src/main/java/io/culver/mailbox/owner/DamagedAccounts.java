@@ -6,9 +6,9 @@ import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.storage.codec.ChecksummedFrame;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,13 +58,13 @@ final class DamagedAccounts {
         try {
             return step.get();
         } catch (MailException failure) {
-            if (Head.isRefusalOfFrozenLog(failure)) {
+            if (failure.has(Cause.FROZEN_LOG)) {
                 var _ = head(account); // the log may have been thawed
             } else if (failure.error() == MailError.CORRUPTION) {
                 note(
                         account,
                         String.valueOf(failure.getMessage()),
-                        ChecksummedFrame.isNewer(failure));
+                        failure.has(Cause.NEWER_FORMAT));
             }
             throw failure;
         }

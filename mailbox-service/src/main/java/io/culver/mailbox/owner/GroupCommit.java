@@ -7,7 +7,6 @@ import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.CommitId;
 import io.culver.model.AccountId;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.proto.log.LogFacts;
 import io.culver.storage.WritePermit;
@@ -185,10 +184,6 @@ final class GroupCommit {
     }
 
     private static void failUnknown(List<PendingRequest> group) {
-        group.forEach(it ->
-                it.fail(
-                        new MailException(
-                                MailError.OUTCOME_UNKNOWN,
-                                "The change may or may not have been made")));
+        group.forEach(it -> it.fail(MailException.outcomeUnknown()));
     }
 }

@@ -9,13 +9,13 @@ import io.culver.mailbox.limits.BackupLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.EmailId;
 import io.culver.model.Life;
 import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
-import io.culver.storage.codec.ChecksummedFrame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +87,7 @@ record ReservedEmails(AccountId account, OwnerEnvironment environment) {
         try {
             return read.get();
         } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION || ChecksummedFrame.isNewer(failure)) {
+            if (failure.error() != MailError.CORRUPTION || failure.has(Cause.NEWER_FORMAT)) {
                 throw failure;
             }
             return otherwise.get();

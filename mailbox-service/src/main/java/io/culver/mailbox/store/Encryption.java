@@ -1,7 +1,6 @@
 package io.culver.mailbox.store;
 
 import io.culver.model.AccountId;
-import io.culver.model.MailException;
 import io.culver.storage.codec.MasterKeys;
 import java.time.Instant;
 import java.util.List;
@@ -12,14 +11,6 @@ import java.util.UUID;
 public interface Encryption {
     /** The owner of the data key for values that belong to no account. */
     AccountId INSTALLATION = new AccountId(new UUID(0, 0));
-
-    /** How the texts of the layer's errors begin. */
-    String MISSING_KEY = "A key for stored mail is missing: ";
-
-    /** Whether a call has failed for a key, and not because the store is away. */
-    static boolean isMissingKey(MailException failure) {
-        return String.valueOf(failure.getMessage()).startsWith(MISSING_KEY);
-    }
 
     MasterKeys masterKeys();
 

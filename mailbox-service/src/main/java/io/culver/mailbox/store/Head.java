@@ -2,6 +2,7 @@ package io.culver.mailbox.store;
 
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.EntryHash;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -59,8 +60,6 @@ public record Head(
         }
     }
 
-    private static final String FROZEN = "The account is damaged and accepts no changes";
-
     /** The head of a new log. */
     public static final Head EMPTY =
             new Head(
@@ -115,7 +114,7 @@ public record Head(
     public void requireOpen() {
         switch (status) {
             case OPEN -> {}
-            case FROZEN -> throw new MailException(MailError.CORRUPTION, FROZEN);
+            case FROZEN -> throw Cause.FROZEN_LOG.refusal();
             case CLOSED ->
                     throw new MailException(MailError.NO_SUCH_ACCOUNT, "The account was deleted");
             case MOVING ->
@@ -164,13 +163,6 @@ public record Head(
     /** Whether a restart to this head has been done, and nothing was appended since. */
     public boolean isReachedBy(Head present) {
         return endsAtSameEntryAs(present) && status == present.status;
-    }
-
-    /**
-     * Whether this is the failure of {@link #requireOpen} for a frozen log, which is no new damage.
-     */
-    public static boolean isRefusalOfFrozenLog(MailException refusal) {
-        return FROZEN.equals(refusal.getMessage());
     }
 
     /**

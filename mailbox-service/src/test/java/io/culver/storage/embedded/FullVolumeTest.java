@@ -11,6 +11,7 @@ import io.culver.file.PrivateFiles;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.model.BlobId;
+import io.culver.model.Cause;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.storage.FileScrub;
@@ -179,7 +180,9 @@ class FullVolumeTest {
             store.blobs().put(id(number), 0, chunk(number, size));
             return true;
         } catch (MailException refusal) {
-            assertEquals(MailException.noRoomForMail().getMessage(), refusal.getMessage());
+            assertEquals(
+                    Cause.DISK_FULL.because("new mail must wait until room is freed").getMessage(),
+                    refusal.getMessage());
             return false;
         }
     }

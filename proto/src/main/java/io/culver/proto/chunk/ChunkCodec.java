@@ -2,6 +2,7 @@ package io.culver.proto.chunk;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.nio.BufferUnderflowException;
@@ -67,10 +68,7 @@ public final class ChunkCodec {
                     case PLAIN -> stored.length - HEADER;
                     case ZSTD -> frameLength(stored);
                     case DECODED_BASE64 -> Base64Runs.length(stored);
-                    default ->
-                            throw new MailException(
-                                    MailError.CORRUPTION,
-                                    "A chunk was written by a newer version: upgrade this node");
+                    default -> throw Cause.NEWER_FORMAT.refusal();
                 };
         if (length < 0 || length > OCTETS) {
             throw damaged();

@@ -1,6 +1,7 @@
 package io.culver.proto.routing;
 
 import io.culver.model.Neighbour;
+import io.culver.proto.GrpcErrors;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -45,18 +46,21 @@ final class RefusedKeys {
         byKey.values().removeIf(it -> now - it.time >= MEMORY_NANOS);
     }
 
-    private static boolean isOfNeighbour(Status status) {
+    private static boolean isOfNeighbour(Status status, Metadata trailers) {
         // A status with a cause was made by this process, not sent by the node.
         boolean isUnknownOutcome =
                 status.getCode() == Status.Code.UNKNOWN && status.getCause() == null;
         return isUnknownOutcome
                 || (status.getCode() == Status.Code.UNAVAILABLE
-                        && Neighbour.isFailure(String.valueOf(status.getDescription())));
+                        && GrpcErrors.refusal(status.asRuntimeException(trailers))
+                                .filter(it -> it.reason() instanceof Neighbour)
+                                .isPresent());
     }
 
     private final class Tracer extends ClientStreamTracer {
         private final long key;
         private final String node;
+        private volatile Metadata trailers = new Metadata();
 
         Tracer(long key, String node) {
             this.key = key;
@@ -74,8 +78,13 @@ final class RefusedKeys {
         }
 
         @Override
+        public void inboundTrailers(Metadata received) {
+            trailers = received;
+        }
+
+        @Override
         public void streamClosed(Status status) {
-            if (isOfNeighbour(status) && byKey.size() < KEYS) {
+            if (isOfNeighbour(status, trailers) && byKey.size() < KEYS) {
                 byKey.put(key, new Refusal(node, System.nanoTime()));
             }
         }

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.OpId;
+import io.culver.model.Reason;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.mailbox.v1.DeleteRequest;
 import io.grpc.Status;
@@ -44,7 +45,8 @@ class CallsTest {
 
     private static String overloaded() {
         throw GrpcErrors.toStatus(
-                new MailException(MailError.UNAVAILABLE, "busy", Duration.ofSeconds(2)));
+                new MailException(
+                        MailError.UNAVAILABLE, Reason.NONE, "busy", Duration.ofSeconds(2)));
     }
 
     private final List<Duration> pauses = new ArrayList<>();

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Neighbour;
 import io.culver.model.OpId;
+import io.culver.model.Reason;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.client.Backoff;
 import io.culver.proto.client.Calls;
@@ -161,8 +163,11 @@ class ProbedNodesTest {
         List<MailException> all =
                 List.of(
                         new MailException(
-                                MailError.UNAVAILABLE, "The server is busy", Duration.ofSeconds(1)),
-                        new MailException(MailError.UNAVAILABLE, "Too many logins at the moment"),
+                                MailError.UNAVAILABLE,
+                                Reason.NONE,
+                                "The server is busy",
+                                Duration.ofSeconds(1)),
+                        Cause.TOO_MANY_LOGINS.refusal(),
                         new MailException(MailError.AUTHENTICATION_FAILED, "wrong password"));
         for (MailException refusal : all) {
             refusals.put(own, refusal);

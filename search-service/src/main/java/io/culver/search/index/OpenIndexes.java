@@ -3,6 +3,7 @@ package io.culver.search.index;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.file.Volume;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -197,7 +198,7 @@ public final class OpenIndexes implements AutoCloseable {
     public void requireRoom() throws IOException {
         makeRoom(DataSize.ZERO);
         if (!settings.evicts() && !Volume.of(settings.root()).hasRoomBesideStore()) {
-            throw MailException.diskFull();
+            throw Cause.DISK_FULL.refusal();
         }
     }
 

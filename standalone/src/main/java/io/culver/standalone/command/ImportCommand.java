@@ -165,8 +165,7 @@ public final class ImportCommand implements Callable<Integer> {
                 mailImport.read(source);
             }
         } catch (MailException refusal) {
-            throw new MailException(
-                    refusal.error(), refusal.getMessage() + "; run the import again to continue");
+            throw refusal.withText(refusal.getMessage() + "; run the import again to continue");
         }
         return print(mailImport.report());
     }

@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -37,9 +38,6 @@ public final class ChecksummedFrame {
      * damage.
      */
     private static final byte WITH_LIVES = 3;
-
-    private static final String NEWER =
-            "Stored data were written by a newer version: upgrade this node";
 
     private static final int CRC_AT = 1;
     private static final int HEADER = 5;
@@ -100,11 +98,11 @@ public final class ChecksummedFrame {
         try {
             return decode.apply(parser.parseFrom(message));
         } catch (MailException refusal) {
-            throw refusal.error() == MailError.CORRUPTION ? refusal : newer();
+            throw refusal.error() == MailError.CORRUPTION ? refusal : Cause.NEWER_FORMAT.refusal();
         } catch (InvalidProtocolBufferException
                 | IllegalArgumentException
                 | IndexOutOfBoundsException unreadable) {
-            throw newer();
+            throw Cause.NEWER_FORMAT.refusal();
         }
     }
 
@@ -120,7 +118,7 @@ public final class ChecksummedFrame {
             throw corruption("Stored data are damaged");
         }
         if (frame.get(0) < FORMAT || frame.get(0) > WITH_LIVES) {
-            throw newer();
+            throw Cause.NEWER_FORMAT.refusal();
         }
         return frame.slice(HEADER, frame.remaining() - HEADER);
     }
@@ -135,16 +133,6 @@ public final class ChecksummedFrame {
         crc.update(begin.array());
         crc.update(frame.slice(HEADER, frame.capacity() - HEADER));
         return (int) crc.getValue();
-    }
-
-    /** The error for data that only a newer version can read. */
-    public static MailException newer() {
-        return corruption(NEWER);
-    }
-
-    /** Whether this error is for data of a newer version, which are not damaged. */
-    public static boolean isNewer(MailException refusal) {
-        return NEWER.equals(refusal.getMessage());
     }
 
     /** The error for damaged data. */

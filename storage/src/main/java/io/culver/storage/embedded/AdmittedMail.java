@@ -1,5 +1,6 @@
 package io.culver.storage.embedded;
 
+import io.culver.model.Cause;
 import io.culver.model.MailException;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -7,7 +8,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Refuses new mail while the disk still has room for the changes that delete mail. Refusals are
- * {@link MailException#noRoomForMail}. Thread-safe.
+ * {@link Cause#DISK_FULL}. Thread-safe.
  */
 public final class AdmittedMail {
     private static final Logger log = LoggerFactory.getLogger(AdmittedMail.class);
@@ -58,6 +59,6 @@ public final class AdmittedMail {
                     .log(
                             "New mail is refused, as the disk is full; delete mail or enlarge the disk");
         }
-        return MailException.noRoomForMail();
+        return Cause.DISK_FULL.because("new mail must wait until room is freed");
     }
 }

@@ -1,5 +1,6 @@
 package io.culver.storage.embedded;
 
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.UnusableStoreException;
@@ -81,7 +82,7 @@ final class RocksFailures {
 
     static MailException ofWrite(Status status) {
         return isFull(status)
-                ? MailException.diskFull()
+                ? Cause.DISK_FULL.refusal()
                 : new MailException(MailError.UNAVAILABLE, "The store cannot write");
     }
 

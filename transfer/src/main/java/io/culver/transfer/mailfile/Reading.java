@@ -82,7 +82,7 @@ final class Reading implements FileTree.Visitor {
         }
         try (OpenFile file = opened) {
             if (survey.hasShrunk(entry)) {
-                throw new IOException(Faults.CHANGED);
+                throw new Faults.Changed();
             }
             read(survey.item(entry.path(), file.beginning()), entry, file);
         }
@@ -106,7 +106,7 @@ final class Reading implements FileTree.Visitor {
     }
 
     private String folder(Item item) throws IOException {
-        return plan.folder(item).orElseThrow(() -> new IOException(Faults.CHANGED));
+        return plan.folder(item).orElseThrow(Faults.Changed::new);
     }
 
     /** Reports a skipped directory only for the first of its files. */

@@ -1,6 +1,7 @@
 package io.culver.transfer.migration;
 
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
@@ -21,8 +22,6 @@ import org.slf4j.LoggerFactory;
 
 /** Imports accounts with their UIDs, several at the same time, and opens them. */
 public final class FollowedMigrations {
-    /** How mailbox nodes of all versions refuse to open an account again. */
-    public static final String IS_OPEN = "The account is open";
 
     private static final Logger log = LoggerFactory.getLogger(FollowedMigrations.class);
 
@@ -159,7 +158,7 @@ public final class FollowedMigrations {
         try {
             return isUnchecked ? FollowCall.open(client.channel(), name) : openIfEqual(name, id);
         } catch (MailException refusal) {
-            if (IS_OPEN.equals(refusal.getMessage()) && isRecorded(id)) {
+            if (refusal.has(Cause.ACCOUNT_OPEN) && isRecorded(id)) {
                 return Map.of();
             }
             throw refusal;

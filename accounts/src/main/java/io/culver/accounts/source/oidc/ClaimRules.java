@@ -6,7 +6,7 @@ import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.login.SignOnRefusal;
+import io.culver.model.SignOnRefusal;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.Collections;

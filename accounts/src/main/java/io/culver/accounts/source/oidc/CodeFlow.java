@@ -35,8 +35,8 @@ import io.culver.accounts.source.oidc.ProviderRequests.WrongResponse;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
+import io.culver.model.SignOnRefusal;
 import io.culver.model.login.Credential;
-import io.culver.model.login.SignOnRefusal;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -180,7 +180,7 @@ public final class CodeFlow implements LoginMethod {
     /** The same refusal, with the user whom it concerns: the console's log has no other name. */
     public static MailException naming(String user, MailException refusal) {
         return refusal.error() == MailError.AUTHENTICATION_FAILED
-                ? new MailException(refusal.error(), refusal.getMessage() + " (" + user + ")")
+                ? refusal.withText(refusal.getMessage() + " (" + user + ")")
                 : refusal;
     }
 

@@ -7,7 +7,7 @@ import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.proc.SecurityContext;
 import io.culver.accounts.source.Outage;
 import io.culver.accounts.source.oidc.ProviderRequests.WrongResponse;
-import io.culver.model.login.SignOnRefusal;
+import io.culver.model.SignOnRefusal;
 import io.culver.storage.Parallel;
 import java.io.IOException;
 import java.net.URI;

@@ -2,7 +2,7 @@ package io.culver.accounts.source.oidc;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.culver.accounts.source.Loopback;
-import io.culver.model.login.SignOnRefusal;
+import io.culver.model.SignOnRefusal;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;

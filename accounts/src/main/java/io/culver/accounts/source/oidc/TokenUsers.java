@@ -4,7 +4,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import io.culver.accounts.source.ExternalUser;
 import io.culver.accounts.source.LinkedSubjects;
 import io.culver.accounts.source.Outage;
-import io.culver.model.login.SignOnRefusal;
+import io.culver.model.SignOnRefusal;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;

@@ -9,7 +9,7 @@ import io.culver.accounts.source.oidc.OpenIdConfig.Introspection;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
-import io.culver.model.login.SignOnRefusal;
+import io.culver.model.SignOnRefusal;
 import io.culver.testkit.ManualClock;
 import java.net.URI;
 import java.security.NoSuchAlgorithmException;

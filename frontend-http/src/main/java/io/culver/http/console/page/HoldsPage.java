@@ -10,6 +10,7 @@ import io.culver.http.web.Response;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Reason;
 import io.culver.node.feature.hold.AddHold;
 import io.culver.node.feature.hold.ApproveRequest;
 import io.culver.node.feature.hold.KeptAccount;
@@ -142,7 +143,7 @@ public final class HoldsPage {
             visit.run(operation);
             return done(matter(visit), "hold-released");
         } catch (MailException refusal) {
-            if (OpenRequest.isAwaitedBy(refusal)) {
+            if (refusal.reason() instanceof Reason.Unapproved) {
                 return done(matter(visit), "hold-requested");
             }
             throw named(refusal);

@@ -9,7 +9,7 @@ import io.culver.http.web.Response;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
-import io.culver.model.login.SignOnRefusal;
+import io.culver.model.SignOnRefusal;
 import io.culver.node.frame.access.BeginSingleSignOn;
 import io.culver.node.frame.access.EndSingleSignOn;
 import io.culver.node.frame.access.UseLoginLink;

@@ -193,8 +193,7 @@ final class FileRun implements AccountFile.Visitor {
         } catch (MailException e) {
             String reason = String.valueOf(e.getMessage());
             if (!OF_A_LINE.contains(e.error())) {
-                throw new MailException(
-                        e.error(),
+                throw e.withText(
                         "line " + line + ": " + reason + "; run the command again to continue");
             }
             step.refused(account.login(), reason);

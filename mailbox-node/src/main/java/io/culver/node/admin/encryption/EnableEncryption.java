@@ -1,8 +1,8 @@
 package io.culver.node.admin.encryption;
 
 import io.culver.accounts.store.DirectoryEntry;
-import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.KeyChain;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Release;
@@ -135,7 +135,7 @@ public record EnableEncryption(
         try {
             return new Outcome(topic.layer().addKey(account.account(), chain), Optional.empty());
         } catch (MailException failure) {
-            if (!Encryption.isMissingKey(failure)) {
+            if (!failure.has(Cause.MISSING_KEY)) {
                 throw failure;
             }
             return new Outcome(

@@ -1,9 +1,9 @@
 package io.culver.node.admin.encryption;
 
 import io.culver.mailbox.store.DataKey;
-import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.KeyChain;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Release;
@@ -149,7 +149,7 @@ public record RotateKeys(
             return new Outcome(
                     rotate(topic, account, chain) ? Kind.ROTATED : Kind.SKIPPED, Optional.empty());
         } catch (MailException failure) {
-            if (Encryption.isMissingKey(failure)) {
+            if (failure.has(Cause.MISSING_KEY)) {
                 return new Outcome(
                         Kind.FAILED,
                         Optional.of(AccountNote.of(account, String.valueOf(failure.getMessage()))));

@@ -55,8 +55,7 @@ public record NodeMoverPorts(
         try {
             search.awaitIndexed(account, last);
         } catch (MailException e) {
-            throw new MailException(
-                    e.error(),
+            throw e.withText(
                     "Rows stay until the search index has their mail, and so do whole metas; check the search nodes: "
                             + e.getMessage());
         }
@@ -67,8 +66,7 @@ public record NodeMoverPorts(
         try {
             owners.lastChanges(List.of(account)).forEach(search::advance);
         } catch (MailException e) {
-            throw new MailException(
-                    e.error(),
+            throw e.withText(
                     "Rows stay until the search index has their mail, and so do whole metas; check the search nodes: "
                             + e.getMessage());
         }

@@ -136,6 +136,7 @@ public final class ObjectCommands {
         Optional<BucketException> trouble = environment.watch().trouble();
         return new MailException(
                 trouble.isPresent() ? MailError.UNAVAILABLE : failure.error(),
+                failure.reason(),
                 trouble.map(Throwable::getMessage).orElse(failure.getMessage())
                         + "; nothing moves until you repeat the return, or give it up by 'culver objects adopt'");
     }
@@ -308,8 +309,7 @@ public final class ObjectCommands {
             locationCounts.add(account, ports.contentAges(account));
         } catch (MailException e) {
             if (e.error() != MailError.NO_SUCH_ACCOUNT) {
-                throw new MailException(
-                        e.error(), "account " + account.value() + ": " + e.getMessage());
+                throw e.withText("account " + account.value() + ": " + e.getMessage());
             }
         }
     }

@@ -3,6 +3,7 @@ package io.culver.node.feature.hold;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Reason;
 import io.culver.node.feature.hold.store.HoldRequest;
 import io.culver.node.feature.hold.store.HoldRequest.Purpose;
 import io.culver.node.feature.hold.store.HoldRequest.State;
@@ -278,9 +279,7 @@ public record Approvals(
                         .reduce((_, later) -> later)
                         .orElseGet(() -> add(matter, wanted));
         if (request.state() == State.WAITING) {
-            throw cannot(
-                    "request %s waits for a second officer: after their 'hold approve %s %s', repeat this command"
-                            .formatted(request.number(), matter.name(), request.number()));
+            throw new Reason.Unapproved(request.number()).refusal(matter.name().toString());
         }
         return request;
     }

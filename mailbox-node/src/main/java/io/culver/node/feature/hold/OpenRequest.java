@@ -1,7 +1,5 @@
 package io.culver.node.feature.hold;
 
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.node.feature.hold.store.HoldRequest;
 import io.culver.node.frame.api.TextForms;
 import java.time.Instant;
@@ -23,11 +21,6 @@ public record OpenRequest(
         Optional<String> approver,
         HoldRequest.State state,
         Instant until) {
-    /** Whether a command was refused only because its request waits for a second officer. */
-    public static boolean isAwaitedBy(MailException refusal) {
-        return refusal.error() == MailError.CANNOT
-                && String.valueOf(refusal.getMessage()).matches("request [0-9]+ waits .*");
-    }
 
     static OpenRequest of(HoldRequest it) {
         return new OpenRequest(

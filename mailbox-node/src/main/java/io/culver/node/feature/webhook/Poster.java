@@ -151,12 +151,7 @@ final class Poster implements AutoCloseable {
         int status = response.getCode();
         return status / 100 == 2
                 ? Optional.empty()
-                : Optional.of(
-                        new Refusal(
-                                "status "
-                                        + status
-                                        + (status / 100 == 3 ? "; redirects are not followed" : ""),
-                                retryAfter(response)));
+                : Optional.of(Refusal.ofStatus(status, retryAfter(response)));
     }
 
     /** {@code Retry-After = HTTP-date / delay-seconds} RFC 9110 §10.2.3 */
@@ -182,7 +177,7 @@ final class Poster implements AutoCloseable {
     }
 
     private static Optional<Refusal> refusal(String reason) {
-        return Optional.of(new Refusal(reason, Duration.ZERO));
+        return Optional.of(Refusal.of(reason));
     }
 
     @Override

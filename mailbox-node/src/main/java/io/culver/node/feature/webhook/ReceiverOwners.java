@@ -10,7 +10,6 @@ import io.culver.node.feature.webhook.feed.EventLimits;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Suspension;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -73,14 +72,13 @@ public final class ReceiverOwners {
         if (isSuspended(receiver)) {
             String reason =
                     "it is suspended after a forced promotion: remove it, or confirm it by receiver renew";
-            return Optional.of(new EventCaller.Refusal(reason, Duration.ZERO));
+            return Optional.of(EventCaller.Refusal.of(reason));
         }
         return Optional.of(receiver)
                 .filter(this::hasEnded)
                 .map(_ ->
-                        new EventCaller.Refusal(
-                                "the rights of its owner have ended: remove it, or take it over by receiver renew",
-                                Duration.ZERO));
+                        EventCaller.Refusal.of(
+                                "the rights of its owner have ended: remove it, or take it over by receiver renew"));
     }
 
     boolean isSuspended(EventReceiver receiver) {

@@ -2,9 +2,9 @@ package io.culver.node.frame.access;
 
 import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.model.MailException;
+import io.culver.model.Reason;
 import io.culver.model.Secret;
 import io.culver.model.login.Identity;
-import io.culver.model.login.SignOnRefusal;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -16,8 +16,6 @@ import io.culver.proto.log.AuditLine;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Fails with {@code AUTHENTICATION_FAILED}, or with {@code UNAVAILABLE} if the provider is away.
@@ -34,7 +32,6 @@ public record EndSingleSignOn(
         @Argument(text = "What the browser has kept.") Secret verifier,
         @Argument(text = "As at the beginning.") boolean anew)
         implements Operation<AccessTopic, LogIn.LoggedIn> {
-    private static final Pattern MAX_AGE = Pattern.compile("max_age=([0-9]{1,9})");
 
     @Override
     public LogIn.LoggedIn run(Call<AccessTopic> on) {
@@ -62,17 +59,10 @@ public record EndSingleSignOn(
         }
     }
 
-    static MailException tooOld(Optional<Instant> authenticated, long maxAge) {
-        return SignOnRefusal.LOCKED_OUT.because(
-                "needs max_age=%s, and auth_time is %s"
-                        .formatted(maxAge, authenticated.map(Instant::toString).orElse("missing")));
-    }
-
     /** With which a refused login can begin again, if only its authentication was too old. */
     public static Optional<Integer> maxAgeAfter(MailException refusal) {
-        Matcher age = MAX_AGE.matcher(String.valueOf(refusal.getMessage()));
-        return SignOnRefusal.of(refusal).equals(Optional.of(SignOnRefusal.LOCKED_OUT)) && age.find()
-                ? Optional.of(Integer.valueOf(age.group(1)))
+        return refusal.reason() instanceof Reason.LockedOut(long maxAge)
+                ? Optional.of(Math.clamp(maxAge, 0, Integer.MAX_VALUE))
                 : Optional.empty();
     }
 

@@ -3,6 +3,7 @@ package io.culver.node.frame.access;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
+import io.culver.model.Reason;
 import io.culver.node.frame.api.Table;
 import java.time.Clock;
 import java.time.Duration;
@@ -63,7 +64,7 @@ public record LoginDemands(Registry registry, Clock clock) {
         if (since.isPresent() && authenticated.filter(since.get()::isBefore).isEmpty()) {
             // Providers count whole seconds, and that of the demand itself is too early.
             long age = Duration.between(since.get(), clock.instant()).toSeconds() - 1;
-            throw EndSingleSignOn.tooOld(authenticated, Math.max(0, age));
+            throw new Reason.LockedOut(Math.max(0, age)).refusal(authenticated);
         }
     }
 

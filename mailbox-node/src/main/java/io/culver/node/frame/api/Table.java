@@ -4,12 +4,12 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.storage.catalogue.Section;
 import io.culver.storage.catalogue.SectionName;
-import io.culver.storage.codec.ChecksummedFrame;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -227,7 +227,7 @@ public final class Table<T extends Record> {
             return Optional.of(RecordJson.readResult(type, json));
         } catch (MailException _) {
             if (ChecksummedJson.hasChecksum(json)) {
-                throw ChecksummedFrame.newer();
+                throw Cause.NEWER_FORMAT.refusal();
             }
             return Optional.empty();
         }

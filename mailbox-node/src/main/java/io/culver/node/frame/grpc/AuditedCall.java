@@ -61,8 +61,7 @@ final class AuditedCall {
         String text = String.valueOf(refusal.getMessage());
         return text.length() <= TEXT_LENGTH
                 ? refusal
-                : new MailException(
-                        refusal.error(),
+                : refusal.withText(
                         text.substring(0, TEXT_LENGTH / 2)
                                 + "..."
                                 + text.substring(text.length() - TEXT_LENGTH / 2));

@@ -2,6 +2,7 @@ package io.culver.node.frame.grpc;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Reason;
 import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.OperationType;
@@ -28,9 +29,6 @@ public final class TimeLimit {
 
     /** The last write may need a while to reach the store. */
     public static final Duration UNTIL_LAST_EFFECT = OF_CHANGE.plus(WriteDeadline.WINDOW);
-
-    /** Identifies the cause between processes. The node's time follows. */
-    private static final String LATE = "the request arrived after its time limit, at ";
 
     private final Clock clock;
     private final Instant end;
@@ -72,7 +70,7 @@ public final class TimeLimit {
      */
     <T> T run(Supplier<T> work) {
         if (isOver()) {
-            throw new MailException(MailError.UNAVAILABLE, LATE + clock.instant());
+            throw new Reason.Late(clock.instant()).refusal();
         }
         try {
             return new WritePermit(this::requireWanted, () -> hasWritten = true).get(work);
@@ -84,9 +82,10 @@ public final class TimeLimit {
     /** The time of the node, if it has refused a request as late. */
     static Optional<Instant> timeOfRefusal(StatusException failure) {
         return GrpcErrors.refusal(GrpcErrors.unchecked(failure))
-                .map(MailException::getMessage)
-                .filter(it -> it.startsWith(LATE))
-                .map(it -> Instant.parse(it.substring(LATE.length())));
+                .flatMap(it ->
+                        it.reason() instanceof Reason.Late(Instant time)
+                                ? Optional.of(time)
+                                : Optional.empty());
     }
 
     private boolean isOver() {

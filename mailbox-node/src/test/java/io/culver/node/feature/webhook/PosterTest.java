@@ -126,7 +126,7 @@ class PosterTest {
                         return 429;
                     });
             assertEquals(
-                    new Refusal("status 429", Duration.ofMinutes(value.equals("soon") ? 0 : 2)),
+                    Refusal.ofStatus(429, Duration.ofMinutes(value.equals("soon") ? 0 : 2)),
                     refusal.orElseThrow());
         }
     }

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.mailbox.store.CoreSections;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.storage.codec.ChecksummedFrame;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,7 +87,7 @@ public class TableTest {
                         .add("a", new Later("x")));
 
         assertTrue(
-                ChecksummedFrame.isNewer(
-                        assertThrows(MailException.class, () -> table.deleteIfDamaged("a"))));
+                assertThrows(MailException.class, () -> table.deleteIfDamaged("a"))
+                        .has(Cause.NEWER_FORMAT));
     }
 }

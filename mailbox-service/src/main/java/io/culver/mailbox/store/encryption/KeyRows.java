@@ -4,14 +4,12 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.DataKey;
-import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.KeyChain;
 import io.culver.mailbox.store.encryption.codec.KeyCodec;
 import io.culver.model.AccountId;
-import io.culver.model.MailError;
+import io.culver.model.Cause;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.storage.codec.ChecksummedFrame;
 import io.culver.storage.codec.MasterKeys;
 import io.culver.storage.codec.SealingKey;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +63,7 @@ public record KeyRows(Registry registry, MasterKeys masters, RandomGenerator ran
             var _ = KeyCodec.decodeChain(row.value());
             return false;
         } catch (MailException damage) {
-            return !ChecksummedFrame.isNewer(damage);
+            return !damage.has(Cause.NEWER_FORMAT);
         }
     }
 
@@ -186,11 +184,8 @@ public record KeyRows(Registry registry, MasterKeys masters, RandomGenerator ran
 
     /** Callers may show the text to users. */
     static MailException missing(Collection<String> masters) {
-        return new MailException(
-                MailError.UNAVAILABLE,
-                Encryption.MISSING_KEY
-                        + "master key "
-                        + String.join(" or ", new TreeSet<>(masters)));
+        return Cause.MISSING_KEY.because(
+                "master key " + String.join(" or ", new TreeSet<>(masters)));
     }
 
     private static byte[] place(AccountId account) {

@@ -2,7 +2,7 @@ package io.culver.mailbox.store.encryption;
 
 import io.culver.mailbox.store.Encryption;
 import io.culver.model.AccountId;
-import io.culver.model.MailError;
+import io.culver.model.Cause;
 import io.culver.model.MailException;
 import java.time.Clock;
 import java.time.Duration;
@@ -47,7 +47,7 @@ final class MissingKeys {
                                 ? "the installation"
                                 : "account " + account),
                 isOver);
-        return new MailException(MailError.UNAVAILABLE, Encryption.MISSING_KEY + "the data key");
+        return Cause.MISSING_KEY.because("the data key");
     }
 
     void note(AccountId account, String key, BooleanSupplier isOver) {

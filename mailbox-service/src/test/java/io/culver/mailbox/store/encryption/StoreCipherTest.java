@@ -15,6 +15,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.codec.MasterKeys;
@@ -71,7 +72,7 @@ class StoreCipherTest {
     private static void assertOutage(Executable call) {
         MailException failure = assertThrows(MailException.class, call);
         assertEquals(MailError.UNAVAILABLE, failure.error());
-        assertTrue(Encryption.isMissingKey(failure));
+        assertTrue(failure.has(Cause.MISSING_KEY));
     }
 
     @Test

@@ -18,8 +18,6 @@ public final class Faults {
     public static final String GONE =
             "was moved or deleted during the import: run the import again";
 
-    public static final String CHANGED = "changed during the import: run the import again";
-
     private Faults() {}
 
     /** A failure that no file has caused, and that ends the reading of all files. */
@@ -44,6 +42,15 @@ public final class Faults {
 
         Damage(String sign) {
             super("is damaged (" + sign + "): get another copy, or unpack what can be saved");
+        }
+    }
+
+    /** A file is no longer as it was when the import began. */
+    public static final class Changed extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        public Changed() {
+            super("changed during the import: run the import again");
         }
     }
 

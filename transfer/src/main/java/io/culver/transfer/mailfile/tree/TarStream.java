@@ -44,11 +44,8 @@ final class TarStream extends TarArchiveInputStream {
                     hasMore |= rest[i] != 0;
                 }
             }
-        } catch (IOException e) {
+        } catch (Unpacked.Trailing _) {
             // Programs for tapes fill up the compressed file.
-            if (!Unpacked.TRAILING.equals(e.getMessage())) {
-                throw e;
-            }
         }
         if (!hasEndMark) {
             return Optional.of("is cut off");

@@ -34,7 +34,7 @@ final class Unchanged extends BlockStream {
         int read = in.read(buffer, offset, length);
         octets += Math.max(read, 0);
         if (read < 0 ? octets != opened.size() : isRewritten()) {
-            throw new IOException(Faults.CHANGED);
+            throw new Faults.Changed();
         }
         return read;
     }

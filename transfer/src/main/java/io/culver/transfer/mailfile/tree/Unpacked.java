@@ -12,10 +12,18 @@ import org.jspecify.annotations.Nullable;
  * end.
  */
 final class Unpacked extends BlockStream {
-    static final String TRAILING = "has other data after its end";
 
     private final InputStream decoder;
     private @Nullable IOException failure;
+
+    /** The compressed data are complete, and something else follows them. */
+    static final class Trailing extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Trailing(Throwable cause) {
+            super("has other data after its end", cause);
+        }
+    }
 
     Unpacked(InputStream decoder) {
         super(decoder);
@@ -35,14 +43,17 @@ final class Unpacked extends BlockStream {
     }
 
     static IOException classified(Throwable failure) {
+        if (failure instanceof Faults.Changed changed) {
+            return changed;
+        }
         String text = Faults.text(failure.getMessage(), failure);
         if (Faults.isCut(failure)) {
             return new EOFException();
         }
         if (text.startsWith("Garbage after")) { // Commons Compress has no type for it
-            return new IOException(TRAILING, failure);
+            return new Trailing(failure);
         }
-        boolean isIntact = failure instanceof MemoryLimitException || text.equals(Faults.CHANGED);
+        boolean isIntact = failure instanceof MemoryLimitException;
         return isIntact ? new IOException(text, failure) : new Faults.Damage(text);
     }
 }

@@ -98,9 +98,7 @@ public final class CommandRetries {
         failure.set(
                 Optional.of(
                         cause instanceof MailException it
-                                ? new MailException(
-                                        it.error(),
-                                        "account " + account.value() + ": " + it.getMessage())
+                                ? it.withText("account " + account.value() + ": " + it.getMessage())
                                 : cause));
         failedInARow.incrementAndGet();
     }

@@ -142,7 +142,7 @@ public final class RemotePrimary implements Primary {
             MailException it = refusal.get();
             return it.error() == MailError.AUTHENTICATION_FAILED
                     ? new LinkFailure(String.valueOf(it.getMessage()))
-                    : new MailException(it.error(), "At the other site: " + it.getMessage());
+                    : it.withText("At the other site: " + it.getMessage());
         }
         if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
             return LinkFailure.tooOld(address);

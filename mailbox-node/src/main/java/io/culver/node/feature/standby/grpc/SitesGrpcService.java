@@ -102,6 +102,7 @@ public final class SitesGrpcService extends SitesGrpc.SitesImplBase {
         } catch (LinkFailure refusal) {
             throw new MailException(
                     MailError.AUTHENTICATION_FAILED, String.valueOf(refusal.getMessage()));
+
         } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
             throw new MailException(MailError.INVALID, "The request is malformed");
         }

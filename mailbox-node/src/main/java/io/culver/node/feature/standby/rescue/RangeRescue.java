@@ -202,7 +202,7 @@ public final class RangeRescue {
         if (order.stage != Stage.REVOCATIONS) {
             findings.failure = Optional.of(String.valueOf(failure.getMessage()));
         } else if (failure.error() != MailError.CORRUPTION) {
-            throw new MailException(failure.error(), findings.name + ": " + failure.getMessage());
+            throw failure.withText(findings.name + ": " + failure.getMessage());
         }
     }
 

@@ -6,6 +6,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.model.Reason;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteRole;
 import java.util.function.Supplier;
@@ -110,6 +111,7 @@ record WriteGuard(KnownSite site, ChangeList changes, LaterChanges later) {
         } catch (MailException failure) {
             throw new MailException(
                     MailError.OUTCOME_UNKNOWN,
+                    new Reason.AfterWrite(failure.reason()),
                     "The change may or may not last. " + failure.getMessage());
         }
     }

@@ -14,9 +14,9 @@ import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.transfer.migration.FollowedMigrations;
 import java.time.Clock;
 
 /** Begins the runs of accounts that follow another server, and opens these accounts. */
@@ -61,7 +61,7 @@ public record FollowedAccounts(
 
     private static void requireFollowing(WholeState.Stored stored) {
         if (!stored.head().isFollowing()) {
-            throw new MailException(MailError.CANNOT, FollowedMigrations.IS_OPEN);
+            throw Cause.ACCOUNT_OPEN.refusal();
         }
     }
 

@@ -3,6 +3,7 @@ package io.culver.node.feature.webhook.feed;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Calls the addresses of receivers. Thread-safe. */
 public interface EventCaller extends AutoCloseable {
@@ -10,11 +11,22 @@ public interface EventCaller extends AutoCloseable {
      * A call that the receiver did not accept.
      *
      * @param reason shown to the receiver's administrators
+     * @param status of the HTTP response, if there was one
      * @param retryAfter how long the receiver wants no further call; zero if it has not said so
      */
-    record Refusal(String reason, Duration retryAfter) {
-        public boolean hasStatus(int status) {
-            return reason.equals("status " + status);
+    record Refusal(String reason, OptionalInt status, Duration retryAfter) {
+        /** A call that got no response. */
+        public static Refusal of(String reason) {
+            return new Refusal(reason, OptionalInt.empty(), Duration.ZERO);
+        }
+
+        public static Refusal ofStatus(int status, Duration retryAfter) {
+            String hint = status / 100 == 3 ? "; redirects are not followed" : "";
+            return new Refusal("status " + status + hint, OptionalInt.of(status), retryAfter);
+        }
+
+        public boolean hasStatus(int code) {
+            return status.equals(OptionalInt.of(code));
         }
     }
 

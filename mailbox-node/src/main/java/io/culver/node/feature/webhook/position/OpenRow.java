@@ -3,6 +3,7 @@ package io.culver.node.feature.webhook.position;
 import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
@@ -13,7 +14,6 @@ import io.culver.node.feature.webhook.domain.AccountPositions.Cover;
 import io.culver.node.feature.webhook.domain.AccountPositions.FeedKey;
 import io.culver.node.feature.webhook.domain.AccountPositions.Reached;
 import io.culver.node.feature.webhook.domain.AccountPositions.Waiting;
-import io.culver.storage.codec.ChecksummedFrame;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -65,7 +65,7 @@ final class OpenRow {
         try {
             return PositionsCodec.decode(value);
         } catch (MailException damage) {
-            if (ChecksummedFrame.isNewer(damage)) {
+            if (damage.has(Cause.NEWER_FORMAT)) {
                 throw new MailException(
                         MailError.UNAVAILABLE,
                         "A newer version has written the positions of receivers");

@@ -21,8 +21,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ReceiverHealthTest {
-    private static final EventCaller.Refusal DOWN =
-            new EventCaller.Refusal("no connection", Duration.ZERO);
+    private static final EventCaller.Refusal DOWN = EventCaller.Refusal.of("no connection");
 
     private final ManualClock clock = new ManualClock();
     private final StoredReceivers stored =
@@ -72,10 +71,10 @@ class ReceiverHealthTest {
 
     @Test
     void waitsAsLongAsTheReceiverWantsButNotForEver() {
-        health.refused(new EventCaller.Refusal("status 429", Duration.ofSeconds(40)));
+        health.refused(EventCaller.Refusal.ofStatus(429, Duration.ofSeconds(40)));
         assertEquals(Duration.ofSeconds(40), pause());
 
-        health.refused(new EventCaller.Refusal("status 429", Duration.ofDays(400)));
+        health.refused(EventCaller.Refusal.ofStatus(429, Duration.ofDays(400)));
         assertEquals(EventLimits.LONGEST_PAUSE, pause());
     }
 

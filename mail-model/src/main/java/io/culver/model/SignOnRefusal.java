@@ -1,15 +1,9 @@
-package io.culver.model.login;
+package io.culver.model;
 
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/**
- * Why a login by another system has failed. The beginning of a refusal's text identifies its cause,
- * also between versions, so these texts never change.
- */
-public enum SignOnRefusal {
+/** Why a login by another system has failed. The names are sent between processes. */
+public enum SignOnRefusal implements Reason {
     UNREACHABLE(MailError.UNAVAILABLE, "The identity provider is unavailable"),
     UNTRUSTED(MailError.UNAVAILABLE, "The identity provider's certificate is not trusted"),
     PROVIDER_ERROR(MailError.UNAVAILABLE, "The identity provider responds with an error"),
@@ -30,8 +24,6 @@ public enum SignOnRefusal {
     NOT_ADDED("The user's account cannot be added"),
     DISABLED("Account disabled");
 
-    private static final String SUSPENDED = "its domain is suspended";
-
     private final MailError error;
     private final String text;
 
@@ -46,10 +38,12 @@ public enum SignOnRefusal {
 
     /** Empty for a refusal with another cause, such as a busy store. */
     public static Optional<SignOnRefusal> of(MailException refusal) {
-        String said = String.valueOf(refusal.getMessage());
-        return Stream.of(values())
-                .filter(it -> it.error == refusal.error() && said.startsWith(it.text))
-                .findFirst();
+        return switch (refusal.reason()) {
+            case SignOnRefusal it -> Optional.of(it);
+            case Reason.LockedOut _ -> Optional.of(LOCKED_OUT);
+            case Reason it ->
+                    it == Cause.SUSPENDED_DOMAIN ? Optional.of(DISABLED) : Optional.empty();
+        };
     }
 
     public MailError error() {
@@ -57,26 +51,16 @@ public enum SignOnRefusal {
     }
 
     public MailException refusal() {
-        return new MailException(error, text);
+        return new MailException(error, this, text);
     }
 
     /** A refusal whose sentence ends with these words. */
     public MailException ending(String words) {
-        return new MailException(error, text + " " + words);
+        return new MailException(error, this, text + " " + words);
     }
 
     /** A refusal with a detail for the log. */
     public MailException because(String detail) {
-        return new MailException(error, text + ": " + detail);
-    }
-
-    /** The refusal of a right credential in a suspended domain. */
-    public static MailException suspended() {
-        return DISABLED.because(SUSPENDED);
-    }
-
-    /** Such a login is no guess, and must not get its address banned. */
-    public static boolean isSuspension(String reason) {
-        return reason.equals(DISABLED.text + ": " + SUSPENDED);
+        return new MailException(error, this, text + ": " + detail);
     }
 }

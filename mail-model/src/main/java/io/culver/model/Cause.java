@@ -1,0 +1,44 @@
+package io.culver.model;
+
+/** The {@link Reason}s that need no further value. Their names are sent between processes. */
+public enum Cause implements Reason {
+    DISK_FULL(MailError.UNAVAILABLE, "The store's disk is full"),
+    /** The store answers, but a key for its data is absent. */
+    MISSING_KEY(MailError.UNAVAILABLE, "A key for stored mail is missing"),
+    /** The data are not damaged, although this node cannot read them. */
+    NEWER_FORMAT(
+            MailError.CORRUPTION, "Stored data were written by a newer version: upgrade this node"),
+    /** The log was frozen because of earlier damage, so this is no new damage. */
+    FROZEN_LOG(MailError.CORRUPTION, "The account is damaged and accepts no changes"),
+    /** The account no longer follows its old server. */
+    ACCOUNT_OPEN(MailError.CANNOT, "The account is open"),
+    /** The node cannot hash a password in time. */
+    TOO_MANY_LOGINS(MailError.UNAVAILABLE, "Too many logins at the moment; retry in 30 seconds"),
+    /** The credential is right. Such a login is no guess, and must not get its address banned. */
+    SUSPENDED_DOMAIN(MailError.AUTHENTICATION_FAILED, "Account disabled: its domain is suspended");
+
+    private final MailError error;
+    private final String text;
+
+    Cause(MailError error, String text) {
+        this.error = error;
+        this.text = text;
+    }
+
+    public MailError error() {
+        return error;
+    }
+
+    public String text() {
+        return text;
+    }
+
+    public MailException refusal() {
+        return new MailException(error, this, text);
+    }
+
+    /** A refusal whose text continues with a detail. */
+    public MailException because(String detail) {
+        return new MailException(error, this, text + ": " + detail);
+    }
+}
