@@ -40,6 +40,7 @@ import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.throttle.Throttle;
 import io.culver.model.AccountId;
 import io.culver.model.login.SessionEndReason;
+import io.culver.model.probe.SickNeighbour;
 import io.culver.storage.codec.SealingKeys;
 import io.grpc.BindableService;
 import java.time.Clock;
@@ -368,7 +369,7 @@ public final class AccountService implements AutoCloseable {
     }
 
     /** Sends no request. */
-    public List<String> slowServers() {
+    public List<SickNeighbour> slowServers() {
         return ldap.slowServers();
     }
 }

@@ -2,6 +2,7 @@ package io.culver.accounts.source;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
+import io.culver.model.probe.SickNeighbour;
 import io.culver.model.probe.SlowCalls;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ public record IdentitySources(
         }
 
         /** See {@link SlowCalls#servers}. */
-        default List<String> slowServers() {
+        default List<SickNeighbour> slowServers() {
             return List.of();
         }
 

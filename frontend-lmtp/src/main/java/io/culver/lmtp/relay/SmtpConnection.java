@@ -3,6 +3,7 @@ package io.culver.lmtp.relay;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.PortableAddresses;
+import io.culver.model.probe.SickNeighbour;
 import io.culver.model.probe.SlowCalls;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
@@ -80,7 +81,7 @@ final class SmtpConnection extends SMTPTransport {
 
     /** Connects and greets. */
     void open(SlowCalls slowCalls) {
-        var _ = slowCalls.time("relay", this::greet);
+        var _ = slowCalls.time(SickNeighbour.of(SickNeighbour.Kind.SLOW_RELAY), this::greet);
     }
 
     private synchronized SmtpConnection greet() {

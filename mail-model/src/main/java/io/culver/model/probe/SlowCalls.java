@@ -25,14 +25,14 @@ public final class SlowCalls {
     private final Set<Call> running = ConcurrentHashMap.newKeySet();
 
     /** The end of each server's last call, if that was slow. */
-    private final Map<String, Instant> slowEnds = new ConcurrentHashMap<>();
+    private final Map<SickNeighbour, Instant> slowEnds = new ConcurrentHashMap<>();
 
     /** Compared by identity. */
     private final class Call {
-        final String server;
+        final SickNeighbour server;
         final Instant start = clock.instant();
 
-        Call(String server) {
+        Call(SickNeighbour server) {
             this.server = server;
         }
 
@@ -48,9 +48,9 @@ public final class SlowCalls {
     /**
      * Makes a call whose time does not depend on the size of a message.
      *
-     * @param server its kind, and its name if there can be several, such as {@code webhook crm}
+     * @param server what is reported if the call is slow
      */
-    public <T> T time(String server, Supplier<T> work) {
+    public <T> T time(SickNeighbour server, Supplier<T> work) {
         var call = new Call(server);
         running.add(call);
         try {
@@ -66,10 +66,10 @@ public final class SlowCalls {
     }
 
     /** The servers with a slow call that is running, or that was their last one. */
-    public List<String> servers() {
+    public List<SickNeighbour> servers() {
         Instant oldest = clock.instant().minus(REMEMBERED);
         slowEnds.values().removeIf(oldest::isAfter);
-        Set<String> slow = new TreeSet<>(slowEnds.keySet());
+        Set<SickNeighbour> slow = new TreeSet<>(slowEnds.keySet());
         running.stream().filter(Call::isSlow).forEach(it -> slow.add(it.server));
         return List.copyOf(slow);
     }

@@ -8,10 +8,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SlowCallsTest {
+    private static final SickNeighbour RELAY = SickNeighbour.of(SickNeighbour.Kind.SLOW_RELAY);
+
     private Instant now = Instant.EPOCH;
     private final SlowCalls calls = new SlowCalls(() -> now);
 
-    private List<String> serversDuring(String server, Duration time) {
+    private List<SickNeighbour> serversDuring(SickNeighbour server, Duration time) {
         return calls.time(
                 server,
                 () -> {
@@ -22,16 +24,18 @@ class SlowCallsTest {
 
     @Test
     void namesAServerWhileItsCallHangsAndUntilOneIsFast() {
-        assertEquals(List.of(), serversDuring("relay", SlowCalls.SLOW.minusMillis(1)));
-        assertEquals(List.of("relay"), serversDuring("relay", SlowCalls.SLOW));
-        assertEquals(List.of("relay"), serversDuring("ldap", Duration.ZERO));
-        assertEquals(List.of("relay"), serversDuring("relay", Duration.ZERO));
+        assertEquals(List.of(), serversDuring(RELAY, SlowCalls.SLOW.minusMillis(1)));
+        assertEquals(List.of(RELAY), serversDuring(RELAY, SlowCalls.SLOW));
+        assertEquals(
+                List.of(RELAY),
+                serversDuring(SickNeighbour.of(SickNeighbour.Kind.SLOW_LDAP), Duration.ZERO));
+        assertEquals(List.of(RELAY), serversDuring(RELAY, Duration.ZERO));
         assertEquals(List.of(), calls.servers());
     }
 
     @Test
     void forgetsAServerThatGetsNoMoreCalls() {
-        assertEquals(List.of("relay"), serversDuring("relay", SlowCalls.SLOW));
+        assertEquals(List.of(RELAY), serversDuring(RELAY, SlowCalls.SLOW));
         now = now.plus(SlowCalls.REMEMBERED).plusSeconds(1);
         assertEquals(List.of(), calls.servers());
     }

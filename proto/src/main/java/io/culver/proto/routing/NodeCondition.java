@@ -1,6 +1,7 @@
 package io.culver.proto.routing;
 
 import io.culver.model.probe.Delays;
+import io.culver.model.probe.SickNeighbour;
 import io.culver.model.probe.Slowness;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Optional;
  * What this process has learnt of a ready node by probing it.
  *
  * @param delay how long the node takes to answer a probe
- * @param store absent for search nodes, for nodes before 0.7, and while the node does not answer
+ * @param store absent for search nodes, and while the node does not answer
  * @param avoided the nodes that its callers avoid, each with one of these callers
  * @param sickNeighbours see {@link ProbeService#report}
  * @param clockOffset how far its clock is ahead of this process's
@@ -20,7 +21,7 @@ public record NodeCondition(
         Duration delay,
         Optional<StoreCondition> store,
         Map<String, String> avoided,
-        List<String> sickNeighbours,
+        List<SickNeighbour> sickNeighbours,
         Optional<Duration> clockOffset) {
     /** The store's delay. A store without a report counts as one that fails. */
     public Duration storeDelay() {

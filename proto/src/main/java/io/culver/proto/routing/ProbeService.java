@@ -1,6 +1,7 @@
 package io.culver.proto.routing;
 
 import io.culver.model.probe.Delays;
+import io.culver.model.probe.SickNeighbour;
 import io.culver.model.probe.Slowness;
 import io.culver.proto.log.LogText;
 import io.culver.proto.mailbox.v1.ProbeRequest;
@@ -36,7 +37,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
     private final Set<Prober> streams = ConcurrentHashMap.newKeySet();
     private volatile Map<String, String> avoided = Map.of();
     private volatile Optional<StoreCondition> store = Optional.empty();
-    private volatile List<String> sickNeighbours = List.of();
+    private volatile List<SickNeighbour> sickNeighbours = List.of();
     private volatile boolean isClosed;
 
     /**
@@ -52,7 +53,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
             Optional<Duration> clockOffset,
             Duration leastDelay,
             List<String> avoided,
-            List<String> slowServers) {}
+            List<SickNeighbour> slowServers) {}
 
     public ProbeService(InstantSource clock) {
         this.clock = clock;
@@ -79,7 +80,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
      * Passes on what only this node may have found sick, such as a bucket, so that each verdict
      * names it.
      */
-    public void report(List<String> neighbours) {
+    public void report(List<SickNeighbour> neighbours) {
         sickNeighbours = List.copyOf(neighbours);
     }
 
@@ -111,7 +112,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
                         .setNumber(request.getNumber())
                         .setTimeMillis(clock.millis())
                         .setPadding(request.getPadding())
-                        .addAllSickNeighbours(sickNeighbours);
+                        .addAllSickNeighbours(SickNeighbourCodec.encode(sickNeighbours));
         store.ifPresent(it -> response.setStore(it.encode()));
         avoided.forEach(
                 (node, caller) -> response.addAvoidedBuilder().setNode(node).setCaller(caller));
@@ -126,7 +127,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
                         .map(it -> Duration.ofMillis(it - clock.millis())),
                 Duration.ofMillis(Integer.toUnsignedLong(request.getLeastDelayMillis())),
                 names(request.getAvoidedNodesList()),
-                names(request.getSlowServersList()));
+                SickNeighbourCodec.decodeSlowServers(names(request.getSlowServersList())));
     }
 
     private static List<String> names(List<String> sent) {

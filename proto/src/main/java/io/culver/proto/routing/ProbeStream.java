@@ -76,7 +76,7 @@ final class ProbeStream {
                         ? Optional.of(StoreCondition.decode(response.getStore()))
                         : Optional.empty(),
                 Map.copyOf(avoided),
-                response.getSickNeighboursList(),
+                SickNeighbourCodec.decode(response.getSickNeighboursList()),
                 // A late response has an old time.
                 fresh.map(Received::clockOffset)
                         .filter(_ -> !Slowness.isFailing(delays.median(now))));

@@ -161,7 +161,7 @@ final class RendezvousBalancer extends LoadBalancer {
                 .setTimeMillis(ring.clock().orElseThrow().millis())
                 .addAllAvoidedNodes(names(it -> it.state != READY))
                 .addAllAvoidedNodes(ring.routes().passedOver())
-                .addAllSlowServers(ring.slowServers())
+                .addAllSlowServers(SickNeighbourCodec.encodeSlowServers(ring.slowServers()))
                 .setLeastDelayMillis(Math.toIntExact(leastDelay));
     }
 

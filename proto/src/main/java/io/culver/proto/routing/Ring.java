@@ -2,6 +2,7 @@ package io.culver.proto.routing;
 
 import io.culver.model.AccountId;
 import io.culver.model.Release;
+import io.culver.model.probe.SickNeighbour;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -38,7 +39,7 @@ public final class Ring {
     private volatile Map<String, NodeCondition> conditions = Map.of();
     private volatile Optional<InstantSource> clock = Optional.empty();
     private volatile List<String> tooOld = List.of();
-    private volatile Supplier<List<String>> slowServers = List::of;
+    private volatile Supplier<List<SickNeighbour>> slowServers = List::of;
     private volatile Optional<Introduction> introduction = Optional.empty();
 
     Ring(Set<String> ready, boolean isWeighted) {
@@ -100,11 +101,11 @@ public final class Ring {
     }
 
     /** Lets the probes name the outside servers that this process finds slow. */
-    public void report(Supplier<List<String>> servers) {
+    public void report(Supplier<List<SickNeighbour>> servers) {
         slowServers = servers;
     }
 
-    List<String> slowServers() {
+    List<SickNeighbour> slowServers() {
         return slowServers.get();
     }
 

@@ -23,6 +23,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Neighbour;
 import io.culver.model.Secret;
+import io.culver.model.probe.SickNeighbour;
 import io.culver.model.probe.SlowCalls;
 import java.time.Clock;
 import java.time.Duration;
@@ -51,7 +52,7 @@ public final class LdapPasswords
     /** What the filter has in place of the user's name. */
     private static final String USER = "{user}";
 
-    private static final String SERVER = "ldap";
+    private static final SickNeighbour SERVER = SickNeighbour.of(SickNeighbour.Kind.SLOW_LDAP);
 
     /** Results of a bind that are about the user, not about the server. RFC 4513 §5.1.3 */
     private static final Set<ResultCode> REFUSALS =
@@ -199,7 +200,7 @@ public final class LdapPasswords
     }
 
     @Override
-    public List<String> slowServers() {
+    public List<SickNeighbour> slowServers() {
         return slowCalls.servers();
     }
 

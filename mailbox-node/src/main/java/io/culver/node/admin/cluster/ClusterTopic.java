@@ -6,6 +6,7 @@ import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.watch.Watches;
+import io.culver.model.probe.SickNeighbour;
 import io.culver.node.admin.lastbackup.LastBackup;
 import io.culver.node.feature.bucket.BucketTopic;
 import io.culver.node.feature.bucket.ObjectCommands;
@@ -59,7 +60,7 @@ public record ClusterTopic(
             TaskTopic tasks,
             BucketTopic objects,
             BooleanSupplier isStandby,
-            Supplier<List<String>> slowWebhooks,
+            Supplier<List<SickNeighbour>> slowWebhooks,
             Supplier<List<String>> missingKeys) {
         return new ClusterTopic(
                 core.node().peers(),
@@ -94,7 +95,7 @@ public record ClusterTopic(
             Surroundings process,
             Optional<ObjectCommands> objects,
             BooleanSupplier isStandby,
-            Supplier<List<String>> slowWebhooks,
+            Supplier<List<SickNeighbour>> slowWebhooks,
             Supplier<List<String>> missingKeys) {
         Clock clock = core.node().clock();
         AccountDirectory directory = core.accounts().store().directory();
@@ -118,7 +119,8 @@ public record ClusterTopic(
         return check;
     }
 
-    private static List<String> slowServers(MailboxService core, List<String> webhooks) {
+    private static List<SickNeighbour> slowServers(
+            MailboxService core, List<SickNeighbour> webhooks) {
         return Stream.concat(core.accounts().slowServers().stream(), webhooks.stream()).toList();
     }
 }

@@ -1,6 +1,7 @@
 package io.culver.node.admin.cluster;
 
 import io.culver.model.probe.Delays;
+import io.culver.model.probe.SickNeighbour;
 import io.culver.model.probe.Slowness;
 import io.culver.node.admin.cluster.Symptom.Kind;
 import io.culver.node.frame.api.Surroundings;
@@ -36,7 +37,7 @@ record Symptoms(
         Supplier<StoreLayout> layout,
         Supplier<List<String>> slowBuckets,
         BooleanSupplier hasLdapFailed,
-        Supplier<List<String>> slowServers,
+        Supplier<List<SickNeighbour>> slowServers,
         Supplier<List<String>> missingKeys) {
     /** If each clock is this near to the middle one, any two differ by at most half a minute. */
     private static final Duration CLOCK_ERROR = Duration.ofSeconds(15);
@@ -44,10 +45,6 @@ record Symptoms(
     private static final String MAILBOX = "mailbox";
     private static final String SEARCH = "search";
     private static final String FRONT_END = "front-end";
-    private static final String LDAP = "ldap";
-    private static final String BUCKET = "bucket";
-    private static final String KEY = "key";
-    private static final String SLOW = "slow ";
 
     List<Symptom> find() {
         List<Symptom> found = new ArrayList<>();
@@ -60,7 +57,7 @@ record Symptoms(
         return found;
     }
 
-    /** What the ready mailbox nodes report of their stores. Nodes before 0.7 report nothing. */
+    /** What the ready mailbox nodes report of their stores. */
     List<Duration> storeDelays() {
         return mailboxNodes().values().stream()
                 .flatMap(it -> it.store().stream())
@@ -115,54 +112,38 @@ record Symptoms(
     }
 
     /** What this node has found sick itself, as probes pass it on. */
-    List<String> sickNeighbours() {
-        Set<String> own = new TreeSet<>(hasLdapFailed.getAsBoolean() ? List.of(LDAP) : List.of());
-        slowBuckets.get().forEach(it -> own.add(BUCKET + " " + it));
-        missingKeys.get().forEach(it -> own.add(KEY + " " + it));
-        slowServers.get().forEach(it -> own.add(SLOW + it));
-        process.sensors().slowServers().get().forEach(it -> own.add(SLOW + it));
-        for (ProbeService.Report caller : callers()) {
-            caller.slowServers().forEach(it -> own.add(SLOW + it));
+    List<SickNeighbour> sickNeighbours() {
+        Set<SickNeighbour> own = new TreeSet<>(slowServers.get());
+        if (hasLdapFailed.getAsBoolean()) {
+            own.add(SickNeighbour.of(SickNeighbour.Kind.FAILING_LDAP));
         }
+        slowBuckets
+                .get()
+                .forEach(it -> own.add(new SickNeighbour(SickNeighbour.Kind.SLOW_BUCKET, it)));
+        missingKeys
+                .get()
+                .forEach(it -> own.add(new SickNeighbour(SickNeighbour.Kind.MISSING_KEY, it)));
+        own.addAll(process.sensors().slowServers().get());
+        callers().forEach(it -> own.addAll(it.slowServers()));
         return List.copyOf(own);
     }
 
     private List<Symptom> ofNeighbours() {
-        Set<String> all = new TreeSet<>(sickNeighbours());
+        Set<SickNeighbour> all = new TreeSet<>(sickNeighbours());
         mailboxNodes().values().forEach(it -> all.addAll(it.sickNeighbours()));
-        List<Symptom> found = new ArrayList<>();
-        for (String it : all) {
-            if (it.equals(LDAP)) {
-                found.add(Symptom.of(Kind.FAILING, LDAP, "", Duration.ZERO, false));
-            } else if (it.startsWith(KEY + " ")) {
-                found.add(
-                        Symptom.of(
-                                Kind.MISSING,
-                                KEY,
-                                it.substring(KEY.length() + 1),
-                                Duration.ZERO,
-                                false));
-            } else if (it.startsWith(SLOW)) {
-                String server = it.substring(SLOW.length());
-                String part = server.split(" ", 2)[0];
-                found.add(
-                        Symptom.of(
-                                Kind.SLOW,
-                                part,
-                                server.substring(part.length()).strip(),
-                                Duration.ZERO,
-                                false));
-            } else if (it.startsWith(BUCKET + " ")) {
-                found.add(
-                        Symptom.of(
-                                Kind.SLOW,
-                                BUCKET,
-                                it.substring(BUCKET.length() + 1),
-                                Duration.ZERO,
-                                true));
-            }
-        }
-        return found;
+        return all.stream().map(Symptoms::ofNeighbour).toList();
+    }
+
+    private static Symptom ofNeighbour(SickNeighbour sick) {
+        String name = sick.name();
+        return switch (sick.kind()) {
+            case SLOW_BUCKET -> Symptom.of(Kind.SLOW, "bucket", name, Duration.ZERO, true);
+            case MISSING_KEY -> Symptom.of(Kind.MISSING, "key", name, Duration.ZERO, false);
+            case FAILING_LDAP -> Symptom.of(Kind.FAILING, "ldap", name, Duration.ZERO, false);
+            case SLOW_LDAP -> Symptom.of(Kind.SLOW, "ldap", name, Duration.ZERO, false);
+            case SLOW_RELAY -> Symptom.of(Kind.SLOW, "relay", name, Duration.ZERO, false);
+            case SLOW_WEBHOOK -> Symptom.of(Kind.SLOW, "webhook", name, Duration.ZERO, false);
+        };
     }
 
     private List<Symptom> ofStore() {

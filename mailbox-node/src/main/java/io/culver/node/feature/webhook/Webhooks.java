@@ -2,6 +2,7 @@ package io.culver.node.feature.webhook;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.probe.SickNeighbour;
 import io.culver.model.probe.SlowCalls;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.node.feature.webhook.feed.EventBatch;
@@ -57,7 +58,7 @@ public final class Webhooks implements EventCaller {
         } catch (UnknownHostException _) {
             throw new MailException(MailError.INVALID, "arguments.address: the host is unknown");
         } catch (MailException refusal) {
-            throw new MailException(refusal.error(), "arguments.address: " + refusal.getMessage());
+            throw refusal.withText("arguments.address: " + refusal.getMessage());
         }
     }
 
@@ -85,11 +86,13 @@ public final class Webhooks implements EventCaller {
         // One customer's server must not degrade the verdict for the whole cluster.
         return receiver.name().domain().isPresent()
                 ? post.get()
-                : slowCalls.time("webhook " + receiver.name().value(), post);
+                : slowCalls.time(
+                        new SickNeighbour(SickNeighbour.Kind.SLOW_WEBHOOK, receiver.name().value()),
+                        post);
     }
 
     /** The slow receivers of all domains. */
-    public List<String> slowServers() {
+    public List<SickNeighbour> slowServers() {
         return slowCalls.servers();
     }
 

@@ -1,6 +1,7 @@
 package io.culver.node.frame.api;
 
 import io.culver.mailbox.handover.Roster;
+import io.culver.model.probe.SickNeighbour;
 import io.culver.proto.routing.ProbeService;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +20,10 @@ public record Sensors(
         Optional<Roster> roster,
         Optional<ProbeService> probes,
         Supplier<Map<String, Integer>> expected,
-        Supplier<List<String>> slowServers) {
+        Supplier<List<SickNeighbour>> slowServers) {
     public static final Sensors NONE = ofOneProcess(List::of);
 
-    public static Sensors ofOneProcess(Supplier<List<String>> slowServers) {
+    public static Sensors ofOneProcess(Supplier<List<SickNeighbour>> slowServers) {
         return new Sensors(Optional.empty(), Optional.empty(), Map::of, slowServers);
     }
 }

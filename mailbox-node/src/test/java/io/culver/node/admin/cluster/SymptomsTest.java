@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.probe.SickNeighbour;
+import io.culver.model.probe.SickNeighbour.Kind;
 import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.routing.Introduction;
@@ -50,10 +52,10 @@ class SymptomsTest {
     private final ManualClock clock = new ManualClock();
     private final ProbeService mailbox = new ProbeService(clock);
     private final InProcessNames names = new InProcessNames();
-    private final List<String> slowForCallers = new CopyOnWriteArrayList<>();
+    private final List<SickNeighbour> slowForCallers = new CopyOnWriteArrayList<>();
     private final List<Runnable> stops = new ArrayList<>();
     private final List<String> slowBuckets = new ArrayList<>();
-    private final List<String> slowServers = new CopyOnWriteArrayList<>();
+    private final List<SickNeighbour> slowServers = new CopyOnWriteArrayList<>();
     private final String searchName = "search-" + UUID.randomUUID();
     private final String mailboxName = "mailbox-" + UUID.randomUUID();
 
@@ -195,7 +197,7 @@ class SymptomsTest {
         HealthCheck check = start(Duration.ZERO, false);
         mailbox.tick(Optional.of(new StoreCondition(Duration.ofMillis(1500), false)));
         slowBuckets.add("mail");
-        mailbox.report(List.of("ldap"));
+        mailbox.report(List.of(SickNeighbour.of(Kind.FAILING_LDAP)));
         awaitLines(
                 check,
                 "mailbox node " + mailboxName + ": slow, needs 1.5 s to the store",
@@ -213,8 +215,11 @@ class SymptomsTest {
     @Test
     void namesTheOutsideServersThatThisNodeOrACallerFindsSlow() throws IOException {
         HealthCheck check = start(Duration.ZERO, false);
-        slowServers.addAll(List.of("ldap", "webhook crm"));
-        slowForCallers.add("relay");
+        slowServers.addAll(
+                List.of(
+                        SickNeighbour.of(Kind.SLOW_LDAP),
+                        new SickNeighbour(Kind.SLOW_WEBHOOK, "crm")));
+        slowForCallers.add(SickNeighbour.of(Kind.SLOW_RELAY));
         awaitLines(check, "ldap: slow", "relay: slow", "webhook crm: slow");
     }
 }
