@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * The versions whose stores this version reads, and whose front ends and command lines it serves.
- * They are built from the repository's history.
+ * The releases whose stored data this version reads. Tests open recordings of all, and build the
+ * last two from the repository's history.
  */
 public enum EarlierVersion {
     /** 0.1: embedded format 2; Cassandra's schema up to V003. */
@@ -26,9 +26,13 @@ public enum EarlierVersion {
     FIFTH("0.5", "387512e2"),
 
     /** 0.6: intents. */
-    SIXTH("0.6", "340c8235");
+    SIXTH("0.6", "340c8235"),
+
+    /** 0.7: encryption at rest; chunks with decoded base64. */
+    SEVENTH("0.7", "447ce4e14");
 
     private static final Path BUILD = Path.of("standalone", "src", "test", "past", "build");
+    private static final String PAST = "past";
 
     private final String number;
     private final String commit;
@@ -38,19 +42,34 @@ public enum EarlierVersion {
         this.commit = commit;
     }
 
-    /** The last release. */
+    /** The last release, whose processes work beside those of this version. */
     public static EarlierVersion last() {
         return values()[values().length - 1];
     }
 
-    /** The last two releases, whose mailbox nodes work beside those of this version. */
-    public static Stream<EarlierVersion> neighbours() {
-        return values()[values().length - 2].andLater();
+    /** The release before the last, whose mailbox nodes this version refuses. */
+    public static EarlierVersion tooOld() {
+        return values()[values().length - 2];
     }
 
     /** This release and all later ones. */
     public Stream<EarlierVersion> andLater() {
         return Stream.of(values()).filter(it -> !it.isBefore(this));
+    }
+
+    /** As {@link #andLater}, but with {@code -Dpast} only those that are recorded again. */
+    public Stream<EarlierVersion> recordingsFromHere() {
+        return andLater().filter(it -> System.getProperty(PAST) == null || it.isRewritten());
+    }
+
+    /** Whether {@code -Dpast=COMMIT} asks to write the version's recordings again. */
+    public boolean isRewritten() {
+        return System.getProperty(PAST, "").contains(commit);
+    }
+
+    /** A file that the version has written, for the tests of the module {@code standalone}. */
+    public Path recorded(String name) {
+        return Path.of("src", "test", "past", commit, name).toAbsolutePath();
     }
 
     public boolean isBefore(EarlierVersion other) {
@@ -73,6 +92,7 @@ public enum EarlierVersion {
      * in the user's cache.
      *
      * @throws IOException if it cannot be built, for instance because the history is missing
+     * @throws IllegalStateException for a release before {@link #tooOld}, unless it is recorded again
      */
     public Path checkout() throws IOException, InterruptedException {
         return checkout(Path.of(".."));
@@ -80,6 +100,9 @@ public enum EarlierVersion {
 
     /** As {@link #checkout()}, for a program whose working directory is not a module's. */
     public Path checkout(Path project) throws IOException, InterruptedException {
+        if (isBefore(tooOld()) && !isRewritten()) {
+            throw new IllegalStateException("No test builds " + number + ": open a recording");
+        }
         Process build =
                 new ProcessBuilder(project.resolve(BUILD).toString(), commit)
                         .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -42,7 +42,6 @@ public final class StormCluster implements AutoCloseable {
     private final ClusterSetting setting;
     private final Path folder;
     private final Set<Fault> faults;
-    private final Map<String, Path> checkouts;
     private final StormRing ring;
 
     private final List<ClusterProcess> mailboxes = new ArrayList<>();
@@ -52,8 +51,6 @@ public final class StormCluster implements AutoCloseable {
     private final List<Integer> mailboxPorts = new ArrayList<>();
     private final List<Integer> searchPorts = new ArrayList<>();
     private final List<Integer> imapPorts = new ArrayList<>();
-
-    /** None if there are processes of earlier versions. */
     private final List<Integer> jmapPorts = new ArrayList<>();
 
     private Optional<PowerCutDisk> disk = Optional.empty();
@@ -63,12 +60,10 @@ public final class StormCluster implements AutoCloseable {
     private StormCluster(
             ClusterSetting setting,
             Path folder,
-            Collection<Fault> faults,
-            Map<String, Path> checkouts) {
+            Collection<Fault> faults) {
         this.setting = setting;
         this.folder = folder;
         this.faults = Set.copyOf(faults);
-        this.checkouts = Map.copyOf(checkouts);
         this.ring =
                 new StormRing(
                         folder,
@@ -86,21 +81,7 @@ public final class StormCluster implements AutoCloseable {
      */
     public static StormCluster start(ClusterSetting setting, Collection<Fault> faults, Path folder)
             throws IOException, InterruptedException {
-        return start(setting, faults, folder, Map.of());
-    }
-
-    /**
-     * As {@link #start(ClusterSetting, Collection, Path)}, with processes of earlier versions.
-     *
-     * @param checkouts the checkout to run, by the name of the process, such as {@code mailbox 2}
-     */
-    static StormCluster start(
-            ClusterSetting setting,
-            Collection<Fault> faults,
-            Path folder,
-            Map<String, Path> checkouts)
-            throws IOException, InterruptedException {
-        var cluster = new StormCluster(setting, folder, faults, checkouts);
+        var cluster = new StormCluster(setting, folder, faults);
         try {
             cluster.start();
             return cluster;
@@ -114,7 +95,7 @@ public final class StormCluster implements AutoCloseable {
         ports(setting.mailboxes(), mailboxPorts);
         ports(setting.searches(), searchPorts);
         ports(setting.frontends(), imapPorts);
-        ports(checkouts.isEmpty() ? setting.frontends() : 0, jmapPorts);
+        ports(setting.frontends(), jmapPorts);
         if (anyNeeds(Requirement.BUCKETS)) {
             buckets = Optional.of(new StormBuckets());
         }
@@ -184,8 +165,7 @@ public final class StormCluster implements AutoCloseable {
         List<String> arguments = new ArrayList<>(List.of("serve", "--role=" + role));
         arguments.add("--config=" + config);
         arguments.addAll(more);
-        var process =
-                new ClusterProcess(
+        return new ClusterProcess(
                         name,
                         new InetSocketAddress(InetAddress.ofLiteral(HOST), port),
                         data(role, number),
@@ -193,8 +173,6 @@ public final class StormCluster implements AutoCloseable {
                                 ? Optional.of(MemoryLimit.prepare(name))
                                 : Optional.empty(),
                         arguments);
-        process.use(Optional.ofNullable(checkouts.get(name)));
-        return process;
     }
 
     Path config(String role, int number) {
@@ -250,10 +228,8 @@ public final class StormCluster implements AutoCloseable {
                                         .collect(Collectors.joining(",")),
                         KEYSPACE,
                         Math.max(1, setting.cassandras()))
-                + (checkouts.isEmpty() ? "  http: {private-targets: " + HOST + "}\n" : "")
-                + (jmapPorts.isEmpty()
-                        ? ""
-                        : "  jmap: {enabled: true, port: " + jmapPorts.get(imap) + "}\n")
+                + "  http: {private-targets: %s}\n".formatted(HOST)
+                + "  jmap: {enabled: true, port: %s}\n".formatted(jmapPorts.get(imap))
                 + keys.map(StormKeys::configuration).orElse("")
                 + buckets.map(StormBuckets::configuration).orElse("");
     }

@@ -32,15 +32,14 @@ record BriefStorm(Path folder) {
     /** More commands than this must be acknowledged. The number depends on the time they take. */
     private static final int ACKNOWLEDGED = ProofSize.of(0, 300);
 
-    List<Event> history(
+    private List<Event> history(
             ClusterSetting size,
             List<Fault> faults,
             Duration calm,
-            Duration length,
-            Map<String, Path> checkouts)
+            Duration length)
             throws Exception {
         Queue<Event> history = new ConcurrentLinkedQueue<>();
-        try (var cluster = StormCluster.start(size, faults, folder, checkouts)) {
+        try (var cluster = StormCluster.start(size, faults, folder)) {
             cluster.addAccounts(USERS);
             var setting =
                     new StormSetting(
@@ -64,7 +63,7 @@ record BriefStorm(Path folder) {
 
     void assertNoViolation(ClusterSetting size, List<Fault> faults, Duration calm, Duration length)
             throws Exception {
-        List<Event> events = history(size, faults, calm, length, Map.of());
+        List<Event> events = history(size, faults, calm, length);
         Verdict verdict = Checker.check(events, PUSH);
         var report = new StormReport(events, verdict);
         String text = report.summary() + report.details();

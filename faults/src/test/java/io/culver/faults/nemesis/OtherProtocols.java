@@ -31,20 +31,13 @@ record OtherProtocols(UpgradedCluster cluster) {
     private static final String ADA = "ada@example.net";
     private static final String TEXT = "Meet me at the harbour.";
 
-    /** A test for each protocol that the release has. The later ones need the first one's mail. */
-    Stream<DynamicTest> of(EarlierVersion version) {
-        List<DynamicTest> tests = new ArrayList<>();
-        if (!version.isBefore(EarlierVersion.SECOND)) {
-            tests.add(dynamicTest("LMTP", this::deliver));
-        }
-        if (!version.isBefore(EarlierVersion.FOURTH)) {
-            tests.add(dynamicTest("JMAP", this::findAndFlag));
-        }
-        if (!version.isBefore(EarlierVersion.THIRD)) {
-            tests.add(dynamicTest("HTTP", this::countAndAddAccount));
-            tests.add(dynamicTest("POP3", this::downloadAndDelete));
-        }
-        return tests.stream();
+    /** A test for each protocol. The later ones need the first one's mail. */
+    Stream<DynamicTest> tests() {
+        return Stream.of(
+                dynamicTest("LMTP", this::deliver),
+                dynamicTest("JMAP", this::findAndFlag),
+                dynamicTest("HTTP", this::countAndAddAccount),
+                dynamicTest("POP3", this::downloadAndDelete));
     }
 
     private void deliver() throws IOException {

@@ -3,6 +3,9 @@ package io.culver.faults.nemesis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
+import io.culver.node.admin.account.ChangeQuota;
+import io.culver.node.admin.account.QuotaAmount;
+import io.culver.node.admin.upkeep.VerifyAccounts;
 import io.culver.model.LoginName;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
@@ -25,15 +28,14 @@ import java.util.Optional;
 final class SessionsInTheLog {
     private static final LoginName ALICE = new LoginName("alice");
     private static final String NEW = " \\[login \\p{XDigit}{8} password 127.0.0.1 \"name=New\"]";
+    private static final String EARLIER = " \\[login \\p{XDigit}{8} password 127.0.0.1]";
 
-    private final EarlierVersion version;
     private final UpgradedCluster cluster;
     private final ClusterProcess newNode;
     private final ClusterProcess newFrontend;
 
-    SessionsInTheLog(EarlierVersion version, UpgradedCluster cluster, ClusterProcess newNode)
+    SessionsInTheLog(UpgradedCluster cluster, ClusterProcess newNode)
             throws IOException {
-        this.version = version;
         this.cluster = cluster;
         this.newNode = newNode;
         newFrontend = cluster.frontendOf(newNode);
@@ -66,10 +68,10 @@ final class SessionsInTheLog {
     void readAndChangeAt(ClusterProcess oldNode) {
         try (var administration = AdministrationClient.open(oldNode.data())) {
             assertLinesMatch(
-                    List.of(">> earlier changes >>", ".* create \"x3\" 0" + byEarlierFrontEnd()),
-                    history(administration));
-            new EarlierCalls(administration)
-                    .setQuota(ALICE, Map.of(QuotaResource.MESSAGE, new QuotaSetting.AtMost(100)));
+                    List.of(">> earlier changes >>", ".* create \"x3\" 0" + EARLIER),
+ history(oldNode));
+            var messages = Optional.of(new QuotaAmount("100"));
+            administration.run(new ChangeQuota(ALICE, Optional.empty(), messages, Optional.empty()));
             assertEquals(List.of(), differences(administration));
         }
     }
@@ -84,38 +86,21 @@ final class SessionsInTheLog {
                             ">> the new account >>",
                             ".* create \"x1\" 0" + NEW,
                             ".* create \"x2\" 0" + NEW,
-                            ".* create \"x3\" 0" + byEarlierFrontEnd(),
-                            ".* quota - 0",
+                            ".* create \"x3\" 0" + EARLIER,
+                            ".* quota - 0 \\[operator]",
                             ".* create \"x4\" 0" + NEW),
-                    history(administration));
+                    history(newNode));
             assertEquals(List.of(), differences(administration));
         }
     }
 
-    private String byEarlierFrontEnd() {
-        return switch (version) {
-            case FIRST -> "";
-            case SECOND -> " \\[login \\p{XDigit}{8} password -]";
-            case THIRD, FOURTH, FIFTH, SIXTH -> " \\[login \\p{XDigit}{8} password 127.0.0.1]";
-        };
-    }
-
-    private static List<String> history(AdministrationClient administration) {
-        return HistoryCall.lines(administration, ALICE.value(), true);
+    private static List<String> history(ClusterProcess node) {
+        return UpgradeCommands.run(node, "account history alice --sessions").output().lines().toList();
     }
 
     private static List<String> differences(AdministrationClient administration) {
-        List<String> differences = new ArrayList<>();
-        var request = VerifyAccountRequest.newBuilder().setLogin(ALICE.value()).setContent(true);
-        Responses.takeAll(
-                AdministrationGrpc.newBlockingV2Stub(administration.channel())
-                        .verifyAccount(request.build()),
-                ServiceCalls.SILENCE,
-                it -> {
-                    if (!it.hasProgress()) {
-                        differences.add(it.getDifference());
-                    }
-                });
-        return differences;
+        return administration.run(new VerifyAccounts(Optional.of(ALICE), false, true)).examples().stream()
+                .map(it -> it.text())
+                .toList();
     }
 }

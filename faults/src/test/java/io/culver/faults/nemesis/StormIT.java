@@ -85,21 +85,4 @@ class StormIT {
         new BriefStorm(folder)
                 .assertNoViolation(ClusterSetting.EMBEDDED, faults, Duration.ZERO, Duration.ZERO);
     }
-
-    /** That version starts without what follows the damage, and gives its UIDs again. */
-    @Test
-    @Proof
-    void theCheckerFindsWhatTheOldestVersionLosesByADamagedLog() throws Exception {
-        List<Event> events =
-                new BriefStorm(folder)
-                        .history(
-                                ClusterSetting.EMBEDDED,
-                                List.of(Fault.F44),
-                                Duration.ofSeconds(5),
-                                Duration.ZERO,
-                                Map.of("all 1", EarlierVersion.FIRST.checkout()));
-        Map<String, Integer> violations = Checker.check(events, BriefStorm.PUSH).counts();
-        System.out.println(violations);
-        assertTrue(violations.containsKey("I5"), violations::toString);
-    }
 }

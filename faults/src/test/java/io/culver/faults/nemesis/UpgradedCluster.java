@@ -28,7 +28,7 @@ final class UpgradedCluster implements AutoCloseable {
     final List<ClusterProcess> searches = new ArrayList<>();
     final List<ClusterProcess> frontends = new ArrayList<>();
 
-    /** The first front end serves POP3 and JMAP, if its release has them. */
+    /** The first front end serves POP3 and JMAP. */
     final InetSocketAddress pop3 = freeAddress();
 
     final InetSocketAddress jmap = freeAddress();
@@ -57,12 +57,8 @@ final class UpgradedCluster implements AutoCloseable {
         }
         frontends.add(add("frontend-imap", "imap", freeAddress(), otherProtocols()));
         frontends.add(add("frontend-imap", "imap", freeAddress(), Map.of()));
-        if (!version.isBefore(EarlierVersion.SECOND)) {
-            add("lmtp", "lmtp", lmtp, Map.of());
-        }
-        if (!version.isBefore(EarlierVersion.THIRD)) {
-            add("frontend-http", "http", http, Map.of());
-        }
+        add("lmtp", "lmtp", lmtp, Map.of());
+        add("frontend-http", "http", http, Map.of());
         startTogether(all.subList(0, 1)); // creates the schema
         startTogether(all.subList(1, all.size()));
     }
@@ -78,14 +74,7 @@ final class UpgradedCluster implements AutoCloseable {
     }
 
     private Map<String, Object> otherProtocols() {
-        Map<String, Object> settings = new HashMap<>();
-        if (!version.isBefore(EarlierVersion.THIRD)) {
-            settings.putAll(Map.of("pop3.enabled", true, "pop3.port", pop3.getPort()));
-        }
-        if (!version.isBefore(EarlierVersion.FOURTH)) {
-            settings.putAll(Map.of("jmap.enabled", true, "jmap.port", jmap.getPort()));
-        }
-        return settings;
+        return Map.of("pop3.enabled", true, "pop3.port", pop3.getPort(), "jmap.enabled", true, "jmap.port", jmap.getPort());
     }
 
     /** A further front end that knows only this mailbox node. It is not started yet. */
@@ -125,7 +114,6 @@ final class UpgradedCluster implements AutoCloseable {
         return process;
     }
 
-    /** Only keys that each release knows. */
     private Map<String, Object> commonSettings() {
         Map<String, Object> settings = new TreeMap<>();
         settings.put("warm-up", ProofSize.isFull());

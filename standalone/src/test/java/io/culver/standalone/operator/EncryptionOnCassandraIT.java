@@ -1,7 +1,11 @@
 package io.culver.standalone.operator;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.IOException;
+import java.util.List;
+import io.culver.standalone.whole.CulverProcess;
+import org.junit.jupiter.api.function.Executable;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.proof.Proof;
@@ -34,43 +38,45 @@ class EncryptionOnCassandraIT extends EncryptionContract {
                 "cassandra.encryption-delay=0s");
     }
 
+    /** The last release creates the store, which is therefore not finalized. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void version06RefusesAnEncryptedStore(boolean isOnCassandra) throws Exception {
+    void theLastReleaseReadsWhatThisOneHasEncrypted(boolean isOnCassandra) throws Exception {
         String[] store = (isOnCassandra ? store("a") : Stream.<String>of()).toArray(String[]::new);
-        String[] settings = masters.settings(true, store);
-        Path data = folder.resolve("a");
-        try (Site site = new Site(data, clock, settings)) {
-            var _ = add(site, "ada");
+        String[] serve = serve("encrypted.yml", Stream.of(masters.settings(true, store)));
+        String data = "--data=" + folder.resolve("a");
+        Path last = EarlierVersion.last().checkout();
+        try (CulverProcess creating = CulverProcess.startIn(last, serve)) {
+            creating.stop();
         }
-        Path said = folder.resolve("said");
-        var earlier =
-                new ProcessBuilder(
-                                EarlierVersion.SIXTH.checkout().resolve("culver").toString(),
-                                "serve",
-                                "--data=" + data,
-                                "--port=0",
-                                "--insecure-plaintext-login")
-                        .redirectErrorStream(true)
-                        .redirectOutput(said.toFile());
-        Stream.of(store)
-                .filter(it -> !it.contains("encryption"))
-                .map(it -> it.split("=", 2))
-                .forEach(it -> earlier.environment().put(variableOf(it[0]), it[1]));
-        Process process = earlier.start();
-        try {
-            assertNotEquals(0, process.waitFor());
-        } finally {
-            process.destroyForcibly();
+        try (CulverProcess server = CulverProcess.start(serve)) {
+            Path mail = Files.write(folder.resolve("first.eml"), Site.message("first"));
+            CulverProcess.run("account", "add", "ada", "--none", data);
+            CulverProcess.run("import", "--account=ada", mail.toString(), data);
+            server.stop();
         }
-        assertSays("newer", Files.readString(said));
+        try (CulverProcess server = CulverProcess.startIn(last, serve)) {
+            Path export = folder.resolve("export");
+            CulverProcess.runIn(last, "export", "--account=ada", "--format=MBOX", export.toString(), data);
+            assertSays("About first", Files.readString(export.resolve("INBOX.mbox")));
+            assertSays("accounts with plain data: 0 of 1", CulverProcess.runIn(last, "encryption", "status", data));
+            server.stop();
+        }
 
-        try (Site site = new Site(data, clock, settings)) {
-            assertHas(site, "ada", "first");
-        }
+        String[] plain = serve("plain.yml", Stream.of(store).filter(it -> !it.contains("encryption")));
+        Executable start = () -> CulverProcess.startIn(EarlierVersion.tooOld().checkout(), plain).close();
+        assertSays("newer", assertThrows(IllegalStateException.class, start).toString());
     }
 
-    private static String variableOf(String key) {
-        return "CULVER_" + key.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
+    /** Writes a configuration, and returns the arguments of a server with it. */
+    private String[] serve(String name, Stream<String> settings) throws IOException {
+        List<String> lines = settings.map(it -> "culver." + it.replaceFirst("=", ": ")).toList();
+        return new String[] {
+            "serve",
+            "--config=" + Files.write(folder.resolve(name), lines),
+            "--data=" + folder.resolve("a"),
+            "--port=0",
+            "--insecure-plaintext-login"
+        };
     }
 }

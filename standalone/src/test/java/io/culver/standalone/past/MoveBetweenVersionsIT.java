@@ -3,6 +3,7 @@ package io.culver.standalone.past;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Test;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.AttachedFile;
 import io.culver.testkit.EarlierVersion;
@@ -13,16 +14,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An account moves to an earlier release, and back. */
+/** An account moves to the last release, and back. */
 @Proof
 class MoveBetweenVersionsIT {
-    @ParameterizedTest
-    @EnumSource(from = "FIFTH")
-    void nothingIsDropped(EarlierVersion version, @TempDir Path folder) throws Exception {
+    @Test
+    void nothingIsDropped(@TempDir Path folder) throws Exception {
         var present = new PastSite(folder, "present");
         var earlier = new PastSite(folder, "earlier");
+        // A store that this version creates is finalized, and moves nothing to the last release.
+        try (CulverProcess creating = present.start(EarlierVersion.last())) {
+            creating.stop();
+        }
         try (CulverProcess _ = present.start();
-                CulverProcess _ = earlier.start(version)) {
+                CulverProcess _ = earlier.start(EarlierVersion.last())) {
             present.run("account", "add", "ada", "--none");
             Path mail = Files.write(folder.resolve("file.eml"), AttachedFile.of(300_000));
             present.run("import", "--account=ada", mail.toString());

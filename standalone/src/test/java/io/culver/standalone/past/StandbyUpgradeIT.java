@@ -1,5 +1,6 @@
 package io.culver.standalone.past;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,13 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Two sites of a recent release are upgraded as the manual says: the standby first. */
+/** Two sites of the last release are upgraded as the manual says: the standby first. */
 @Proof
 class StandbyUpgradeIT {
-    @ParameterizedTest
-    @MethodSource("io.culver.testkit.EarlierVersion#neighbours")
-    void theStandbyFollowsThroughoutAndThenTakesOver(EarlierVersion last, @TempDir Path folder)
-            throws Exception {
+    @Test
+    void theStandbyFollowsThroughoutAndThenTakesOver(@TempDir Path folder) throws Exception {
+        EarlierVersion last = EarlierVersion.last();
         var primary = new PastSite(folder, "primary");
         var standby = new PastSite(folder, "standby");
         try (CulverProcess earlierPrimary = primary.start(last);
@@ -56,7 +56,7 @@ class StandbyUpgradeIT {
 
     @Test
     void aStandbyWaitsUntilAPrimaryThatIsTooOldIsUpgraded(@TempDir Path folder) throws Exception {
-        EarlierVersion old = EarlierVersion.FOURTH;
+        EarlierVersion old = EarlierVersion.tooOld();
         var primary = new PastSite(folder, "primary");
         var standby = new PastSite(folder, "standby");
         try (CulverProcess oldPrimary = primary.start(old);
@@ -67,7 +67,7 @@ class StandbyUpgradeIT {
             primary.run(old, "account", "add", "ada", "--none");
 
             try (CulverProcess upgraded = standby.start()) {
-                upgraded.awaitOutput("runs a version before 0.5");
+                upgraded.awaitOutput("runs a version before 0.7");
                 oldPrimary.stop();
                 try (CulverProcess _ = primary.start()) {
                     standby.awaitAllChanges();
@@ -77,44 +77,27 @@ class StandbyUpgradeIT {
         }
     }
 
-    /** In the wrong order, 0.4 is left as a standby and as a target, where it would sweep. */
+    /** This version creates the primary's store, which is therefore finalized. */
     @Test
-    void noLegalHoldGetsToAReleaseWithoutHolds(@TempDir Path folder) throws Exception {
-        EarlierVersion earlier = EarlierVersion.FOURTH;
+    void nothingOfAFinalizedStoreGetsToTheLastRelease(@TempDir Path folder) throws Exception {
+        EarlierVersion last = EarlierVersion.last();
         var primary = new PastSite(folder, "primary");
-        var standby = new PastSite(folder, "standby");
         var target = new PastSite(folder, "target");
         var restored = new PastSite(folder, "restored");
-        var ada = new LoginName("ada");
         String pack = folder.resolve("ada.culver").toString();
-        try (CulverProcess _ = primary.start(earlier);
-                CulverProcess _ = standby.start(earlier)) {
-            standby.follow(primary, earlier);
-            standby.awaitAllChanges();
-        }
         try (CulverProcess _ = primary.start();
-                AdministrationClient administration = AdministrationClient.open(primary.data)) {
-            administration.addAccount(ada, Secret.of("correct horse"));
-            try (CulverProcess _ = standby.start(earlier)) {
-                assertRefused(
-                        "must wait until the standby",
-                        () -> administration.run(AddHold.of("order-17", ada)));
-            }
-            primary.run("site", "remove", "north");
-            primary.run("hold", "add", "order-17", "ada");
+                CulverProcess _ = target.start(last)) {
+            primary.run("account", "add", "ada", "--none");
             primary.run("account", "pack", "ada", pack);
             primary.run("backup", restored.data.resolve("store").toString());
-            try (CulverProcess _ = target.start(earlier)) {
-                assertRefused(
-                        "0.5 or later",
-                        () -> primary.run("account", "move", "ada", "--to=" + target.data));
-                assertRefused(
-                        "end of the account is missing",
-                        () -> target.run(earlier, "account", "unpack", pack));
-            }
+
+            assertRefused("MOVE", () -> primary.run("account", "move", "ada", "--to=" + target.data));
+            assertRefused("PACK", () -> target.run(last, "account", "unpack", pack));
+            assertRefused("FOLLOW", () -> target.follow(primary, last));
+            assertEquals("", target.run("account", "list").strip());
         }
-        assertRefused("newer Culver", () -> primary.start(earlier).close());
-        assertRefused("newer Culver", () -> restored.start(earlier).close());
+        assertRefused("newer Culver", () -> primary.start(last).close());
+        assertRefused("newer Culver", () -> restored.start(last).close());
     }
 
     private static void assertRefused(String words, Executable step) {

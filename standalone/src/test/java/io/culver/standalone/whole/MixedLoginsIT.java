@@ -57,9 +57,9 @@ class MixedLoginsIT {
     }
 
     @Test
-    void anEarlierFrontEndAtANewNode() throws Exception {
+    void aFrontEndOfTheLastReleaseAtANewNode() throws Exception {
         startNode(0);
-        startFrontEnd(of(EarlierVersion.SECOND));
+        startFrontEnd(of(EarlierVersion.last()));
         assertDelays();
     }
 
@@ -124,7 +124,7 @@ class MixedLoginsIT {
     }
 
     private double unshared() throws IOException, InterruptedException {
-        return sum("imap_unshared_guesses_total") + sum("culver_unshared_guesses_total");
+        return sum("culver_unshared_guesses_total");
     }
 
     /** The sum of a metric in all processes. */

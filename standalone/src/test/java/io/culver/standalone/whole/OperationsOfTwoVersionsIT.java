@@ -3,6 +3,7 @@ package io.culver.standalone.whole;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Test;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.node.admin.account.AddAccounts;
@@ -18,14 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** From 0.3 on, the command line of each version can command the server of the other. */
+/** The command lines of the last release and of this version each command the other's server. */
 @Proof
 class OperationsOfTwoVersionsIT {
     @TempDir private Path folder;
 
-    @ParameterizedTest
-    @EnumSource(from = "THIRD")
-    void workOnOneStore(EarlierVersion version) throws IOException, InterruptedException {
+    @Test
+    void workOnOneStore() throws IOException, InterruptedException {
+        EarlierVersion version = EarlierVersion.last();
         Path data = folder.resolve("operations");
         String port = "--port=" + CulverProcess.freePort();
         String[] serve = {"serve", "--data=" + data, port, "--insecure-plaintext-login"};
@@ -41,7 +42,7 @@ class OperationsOfTwoVersionsIT {
             assertTrue(
                     runEarlier(version, data, "cluster", "status")
                             .contains("store embedded: responds"));
-        } // The earlier server skips the checksums of stored records.
+        }
         try (var _ = CulverProcess.startIn(version.checkout(), serve)) {
             assertTrue(
                     runEarlier(version, data, "administrator", "list").getFirst().contains("boss"));

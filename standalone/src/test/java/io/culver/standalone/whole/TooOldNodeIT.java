@@ -1,11 +1,16 @@
 package io.culver.standalone.whole;
 
 import static io.culver.testkit.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.model.MailException;
+import org.junit.jupiter.api.function.Executable;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.DisableAccountRequest;
 import io.culver.proto.mailbox.v1.FindAccountRequest;
@@ -44,7 +49,7 @@ class TooOldNodeIT {
     private final int oldPort = CulverProcess.freePort();
     private final int newPort = CulverProcess.freePort();
     private final String refusal =
-            "mailbox node 127.0.0.1:%s runs a version before 0.5".formatted(oldPort);
+            "mailbox node 127.0.0.1:%s runs a version before 0.7".formatted(oldPort);
     private final List<CulverProcess> processes = new ArrayList<>();
     private boolean usesTls = true;
 
@@ -56,37 +61,15 @@ class TooOldNodeIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FIRST", "THIRD", "FOURTH"})
-    void eachRoleNamesTheNodeAndTheStep(EarlierVersion version) throws Exception {
-        usesTls = false;
-        assertNamedBy(version, ProcessRole.values());
-    }
+    @ValueSource(booleans = {true, false})
+    void eachRoleNamesTheNodeAndTheStep(boolean withTls) throws Exception {
+        usesTls = withTls;
+        var _ = startOld(EarlierVersion.tooOld());
 
-    /** Such a node refuses the certificate of an HTTP front end, whose role it does not know. */
-    @Test
-    void withTlsFourRolesRecognizeTheSecondRelease() throws Exception {
-        assertNamedBy(
-                EarlierVersion.SECOND,
-                ProcessRole.MAILBOX,
-                ProcessRole.SEARCH,
-                ProcessRole.LMTP,
-                ProcessRole.FRONTEND_IMAP);
-    }
-
-    /** The other two may call no method that tells 0.4 from 0.5. */
-    @Test
-    void withTlsThreeRolesRecognizeTheFourthRelease() throws Exception {
-        assertNamedBy(
-                EarlierVersion.FOURTH, ProcessRole.MAILBOX, ProcessRole.SEARCH, ProcessRole.LMTP);
-    }
-
-    private void assertNamedBy(EarlierVersion version, ProcessRole... roles) throws Exception {
-        var _ = startOld(version);
-
-        for (ProcessRole role : roles) {
+        for (ProcessRole role : ProcessRole.values()) {
             CulverProcess process = launch(role);
             process.awaitOutput(refusal);
-            process.awaitOutput("stop all such nodes, or upgrade the cluster to 0.6 first");
+            process.awaitOutput("stop all such nodes");
             if (role == ProcessRole.MAILBOX) {
                 assertNotEquals(0, process.exit());
             }
@@ -94,13 +77,11 @@ class TooOldNodeIT {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("io.culver.testkit.EarlierVersion#neighbours")
-    void noRoleTakesARecentNodeForTooOld(EarlierVersion version) throws Exception {
-        CulverProcess earlier = startOld(version);
+    @Test
+    void noRoleTakesANodeOfTheLastReleaseForTooOld() throws Exception {
+        CulverProcess earlier = startOld(EarlierVersion.last());
 
         for (ProcessRole role : ProcessRole.values()) {
-
             CulverProcess process = launch(role).awaitReady();
             assertFalse(process.output().contains("too old"), process::output);
             process.kill();
@@ -118,7 +99,7 @@ class TooOldNodeIT {
                         "account alias bob@example.org @example.org",
                         "administrator add monitor --read-only",
                         "hold add order-17 bob@example.org");
-        CulverProcess old = startOld(EarlierVersion.FOURTH);
+        CulverProcess old = startOld(EarlierVersion.tooOld());
         old.pause();
         CulverProcess node = launch(ProcessRole.MAILBOX).awaitReady();
         assertHas("added", culver("account add bob@example.org --none"));
@@ -126,29 +107,25 @@ class TooOldNodeIT {
 
         old.resume();
         node.awaitOutput(refusal);
-        frontEnd.awaitOutput(refusal); // with TLS, it learns that from the new node
+        frontEnd.awaitOutput(refusal);
         eventually(() -> culver("account enable bob@example.org").contains(refusal));
         changes.forEach(it -> assertHas(refusal, culver(it)));
         assertHas("bob@example.org", culver("account list"));
         assertHas("sound", culver("account verify bob@example.org"));
         eventually(() -> culver("cluster check").contains(oldPort + " (too old"));
-        assertOnlyEarlierReadsAreServed();
+        assertOnlyDirectReadsAreServed();
 
         old.kill();
         eventually(() -> culver(changes.getFirst()).contains("restored"));
         assertHas("added", culver(changes.get(1)));
     }
 
-    private void assertOnlyEarlierReadsAreServed() {
+    /** The calls that are no operations. */
+    private void assertOnlyDirectReadsAreServed() {
         try (var client = AdministrationClient.open(data("new-mailbox"))) {
-            var calls = AdministrationGrpc.newBlockingStub(client.channel());
-            var disable = DisableAccountRequest.newBuilder().setLogin("bob@example.org").build();
-            assertHas(
-                    refusal,
-                    assertThrows(StatusRuntimeException.class, () -> calls.disableAccount(disable))
-                            .toString());
-            var find = FindAccountRequest.newBuilder().setLogin("bob@example.org").build();
-            assertFalse(calls.findAccount(find).getAccountId().isEmpty());
+            Executable add = () -> client.addAccount(new LoginName("eve"), Secret.of("secret"));
+            assertHas(refusal, assertThrows(MailException.class, add).toString());
+            assertDoesNotThrow(() -> client.findAccount(new LoginName("bob@example.org")));
         }
     }
 

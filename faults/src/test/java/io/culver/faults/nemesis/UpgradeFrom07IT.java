@@ -1,5 +1,6 @@
 package io.culver.faults.nemesis;
 
+import io.culver.testkit.proof.Proof;
 import io.culver.testkit.EarlierVersion;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,16 +20,17 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades one cluster of one of the last two releases during a storm. A front end comes first, as
+ * Upgrades a cluster of the last release during a storm. A front end comes first, as
  * Helm replaces all roles at once. Each test is a station, and continues where the one before it
  * has ended.
  */
+@Proof
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class UpgradeJourney {
+class UpgradeFrom07IT {
     private static final Optional<Path> THIS_VERSION = Optional.empty();
+    private static final EarlierVersion VERSION = EarlierVersion.SEVENTH;
 
-    private final EarlierVersion version;
     private Path release;
     private UpgradedCluster cluster;
     private UpgradeStorm storm;
@@ -36,21 +38,17 @@ abstract class UpgradeJourney {
     private SessionsInTheLog sessions;
     private MixedTranscripts transcripts;
 
-    UpgradeJourney(EarlierVersion version) {
-        this.version = version;
-    }
-
     @BeforeAll
     void startTheEarlierRelease(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
             throws IOException, InterruptedException {
         System.out.println("The logs of the processes are in " + folder);
-        release = version.checkout();
-        cluster = new UpgradedCluster(version, folder);
+        release = VERSION.checkout();
+        cluster = new UpgradedCluster(VERSION, folder);
         cluster.start();
-        transcripts = new MixedTranscripts(version, release, cluster);
+        transcripts = new MixedTranscripts(release, cluster);
         storm = UpgradeStorm.begin(cluster);
-        commands = new UpgradeCommands(version, cluster.mailboxes.getLast(), folder);
-        sessions = new SessionsInTheLog(version, cluster, cluster.mailboxes.getLast());
+        commands = new UpgradeCommands(VERSION, cluster.mailboxes.getLast(), folder);
+        sessions = new SessionsInTheLog(cluster, cluster.mailboxes.getLast());
     }
 
     @AfterAll
@@ -73,9 +71,9 @@ abstract class UpgradeJourney {
 
     @Test
     @Order(2)
-    void commandsWaitWhileOneMailboxNodeIsNew() throws Exception {
+    void commandsWorkWhileOneMailboxNodeIsNew() throws Exception {
         storm.replace(cluster.mailboxes.getLast(), THIS_VERSION);
-        commands.assertEachWaitsForItsRelease(cluster.mailboxes.getFirst());
+        commands.assertEachWorksBeside(cluster.mailboxes.getFirst());
     }
 
     @Test
@@ -107,7 +105,7 @@ abstract class UpgradeJourney {
     @TestFactory
     @Order(7)
     Stream<DynamicTest> theEarlierFrontEndsOfOtherProtocolsWork() {
-        return new OtherProtocols(cluster).of(version);
+        return new OtherProtocols(cluster).tests();
     }
 
     @Test
