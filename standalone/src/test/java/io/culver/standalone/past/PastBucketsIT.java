@@ -1,6 +1,5 @@
 package io.culver.standalone.past;
 
-import static io.culver.standalone.past.PastSite.recorded;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
@@ -19,11 +18,12 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Opens stores in {@code src/test/past} whose mail is only in a bucket that an earlier version has
@@ -33,13 +33,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PastBucketsIT {
     @TempDir private Path folder;
 
+    static Stream<EarlierVersion> versions() {
+        return EarlierVersion.THIRD.recordingsFromHere();
+    }
+
     @ParameterizedTest
-    @EnumSource(from = "THIRD")
+    @MethodSource("versions")
     void ofTheEmbeddedStore(EarlierVersion version) throws IOException, InterruptedException {
         var recording = new Recording(version, "bucket-embedded");
         try (var bucket = new FakeS3()) {
             var site = new PastSite(folder, "site", settings(bucket));
-            if (PastSite.isRewritten(version)) {
+            if (version.isRewritten()) {
                 write(recording, site, bucket);
                 FolderArchive.pack(site.data.resolve("store"), recording.file(".zip"));
             } else {
@@ -51,19 +55,16 @@ class PastBucketsIT {
 
     /** From 0.5 on, its metas are slim, so that headers are in the bucket, too. */
     @ParameterizedTest
-    @EnumSource(from = "THIRD")
+    @MethodSource("versions")
     void ofCassandra(EarlierVersion version) throws IOException, InterruptedException {
         var recording = new Recording(version, "bucket-cassandra");
         String name = "parcels_" + version.commit();
-        InetSocketAddress node = CassandraNode.shared().contactPoint();
         try (var bucket = new FakeS3();
                 var keyspace = new StoredKeyspace(CassandraNode.shared())) {
             Map<String, Object> settings = settings(bucket);
-            settings.put("store", "cassandra");
-            settings.put("cassandra.contact-points", node.getHostString() + ":" + node.getPort());
-            settings.put("cassandra.keyspace", name);
+            settings.putAll(PastSite.onCassandra(CassandraNode.shared(), name));
             var site = new PastSite(folder, "site", settings);
-            if (PastSite.isRewritten(version)) {
+            if (version.isRewritten()) {
                 write(recording, site, bucket);
                 keyspace.save(name, recording.file(".cql.gz"));
             } else {
@@ -75,7 +76,7 @@ class PastBucketsIT {
 
     private record Recording(EarlierVersion version, String name) {
         Path file(String suffix) {
-            return recorded(version, name + suffix);
+            return version.recorded(name + suffix);
         }
 
         Path objects() {

@@ -1,6 +1,5 @@
 package io.culver.standalone.past;
 
-import static io.culver.standalone.past.PastSite.recorded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,13 +36,13 @@ class PastCopiesIT {
     @TempDir private Path folder;
 
     static Stream<EarlierVersion> versions() {
-        return EarlierVersion.FOURTH.andLater();
+        return EarlierVersion.FOURTH.recordingsFromHere();
     }
 
     @BeforeAll
     static void rewrite(@TempDir Path scratch) throws IOException, InterruptedException {
         for (EarlierVersion version : versions().toList()) {
-            if (PastSite.isRewritten(version)) {
+            if (version.isRewritten()) {
                 write(version, scratch);
             }
         }
@@ -54,7 +53,7 @@ class PastCopiesIT {
     void aPackIsUnpacked(EarlierVersion version) throws IOException, InterruptedException {
         var site = new PastSite(folder, "target");
         try (CulverProcess _ = site.start()) {
-            site.run("account", "unpack", recorded(version, PACK).toString());
+            site.run("account", "unpack", version.recorded(PACK).toString());
             assertWhole(version, site);
         }
     }
@@ -63,7 +62,7 @@ class PastCopiesIT {
     @MethodSource("versions")
     void aBackupIsRestored(EarlierVersion version) throws IOException, InterruptedException {
         var site = new PastSite(folder, "restored");
-        FolderArchive.unpack(recorded(version, BACKUP), site.data.resolve("store"));
+        FolderArchive.unpack(version.recorded(BACKUP), site.data.resolve("store"));
         try (CulverProcess _ = site.start()) {
             assertTrue(site.run("cluster", "status").contains("copy of a backup"));
             site.run("cluster", "adopt");
@@ -75,11 +74,11 @@ class PastCopiesIT {
     @MethodSource("versions")
     void aStandbyTakesOver(EarlierVersion version) throws IOException, InterruptedException {
         var site = new PastSite(folder, "standby");
-        FolderArchive.unpack(recorded(version, STANDBY), site.data);
+        FolderArchive.unpack(version.recorded(STANDBY), site.data);
         try (CulverProcess _ = site.start()) {
             assertTrue(site.run("site", "status").contains("role: paused"));
             site.run("site", "promote", "--force");
-            assertEquals(Files.readAllLines(recorded(version, VALIDITY)), validity(site));
+            assertEquals(Files.readAllLines(version.recorded(VALIDITY)), validity(site));
             assertWhole(version, site);
         }
     }
@@ -87,7 +86,7 @@ class PastCopiesIT {
     private static void assertWhole(EarlierVersion version, PastSite site)
             throws IOException, InterruptedException {
         assertIterableEquals(
-                Files.readAllLines(recorded(version, MESSAGES)),
+                Files.readAllLines(version.recorded(MESSAGES)),
                 ShownMail.messagesOf(site.imap, PastMail.ALICE));
         try (ImapClient client = PastMail.logIn(site.imap, PastMail.ALICE)) {
             client.append("INBOX", new byte[] {'x'}).orThrow();
@@ -113,22 +112,22 @@ class PastCopiesIT {
             mail.fill();
             mail.restore();
             Files.write(
-                    recorded(version, MESSAGES),
+                    version.recorded(MESSAGES),
                     ShownMail.messagesOf(primary.imap, PastMail.ALICE));
-            Files.write(recorded(version, VALIDITY), validity(primary));
+            Files.write(version.recorded(VALIDITY), validity(primary));
 
-            Files.deleteIfExists(recorded(version, PACK));
+            Files.deleteIfExists(version.recorded(PACK));
             primary.run(
-                    version, "account", "pack", PastMail.ALICE, recorded(version, PACK).toString());
+                    version, "account", "pack", PastMail.ALICE, version.recorded(PACK).toString());
             primary.run(version, "backup", scratch.resolve("backup").toString());
-            FolderArchive.pack(scratch.resolve("backup"), recorded(version, BACKUP));
+            FolderArchive.pack(scratch.resolve("backup"), version.recorded(BACKUP));
 
             standby.follow(primary, version);
             standby.awaitAllChanges();
             // A standby that is opened later must not call a port that is by then somebody else's.
             standby.run(version, "site", "pause");
             following.stop();
-            FolderArchive.pack(standby.data, recorded(version, STANDBY));
+            FolderArchive.pack(standby.data, version.recorded(STANDBY));
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.culver.standalone.past;
 
-import static io.culver.standalone.past.PastSite.recorded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Opens a store in {@code src/test/past} in which an earlier version has placed a legal hold. Then
@@ -34,12 +33,16 @@ class PastHoldsIT {
 
     @TempDir private Path folder;
 
+    static Stream<EarlierVersion> versions() {
+        return EarlierVersion.FIFTH.recordingsFromHere();
+    }
+
     @ParameterizedTest
-    @EnumSource(from = "FIFTH")
+    @MethodSource("versions")
     void allHeldMailIsExported(EarlierVersion version) throws IOException, InterruptedException {
         var site = new PastSite(folder, "held", Map.of("holds.four-eyes", false));
-        Path archive = recorded(version, "hold.zip");
-        if (PastSite.isRewritten(version)) {
+        Path archive = version.recorded("hold.zip");
+        if (version.isRewritten()) {
             write(version, site);
             FolderArchive.pack(site.data.resolve("store"), archive);
         } else {

@@ -5,6 +5,9 @@ import io.culver.model.MailboxName;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.Secret;
+import io.culver.node.admin.account.ChangeQuota;
+import io.culver.node.admin.account.QuotaAmount;
+import io.culver.node.admin.account.SetPassword;
 import io.culver.node.feature.past.RestoreMailboxes;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.sample.MailGenerator;
@@ -62,7 +65,7 @@ final class PastMail {
         this.administration = administration;
     }
 
-    private static String password(String login) {
+    static String password(String login) {
         return "correct horse of " + login;
     }
 
@@ -78,14 +81,13 @@ final class PastMail {
     void fill() {
         for (String login : LOGINS) {
             administration.addAccount(new LoginName(login), Secret.of(FIRST_PASSWORD));
-            new EarlierCalls(administration).setPassword(new LoginName(login), password(login));
-            new EarlierCalls(administration)
-                    .setQuota(
+            administration.run(SetPassword.of(new LoginName(login), Secret.of(password(login))));
+            administration.run(
+                    new ChangeQuota(
                             new LoginName(login),
-                            Map.of(
-                                    QuotaResource.STORAGE, new QuotaSetting.AtMost(100_000_000),
-                                    QuotaResource.MAILBOX, new QuotaSetting.AtMost(500),
-                                    QuotaResource.MESSAGE, new QuotaSetting.Unlimited()));
+                            Optional.of(new QuotaAmount("100000000")),
+                            Optional.of(new QuotaAmount("unlimited")),
+                            Optional.of(new QuotaAmount("500"))));
         }
         try (ImapClient alice = logIn(server, ALICE)) {
             everyChange(alice);
@@ -123,7 +125,7 @@ final class PastMail {
         }
     }
 
-    private static void run(ImapClient client, String... commands) {
+    static void run(ImapClient client, String... commands) {
         for (String command : commands) {
             client.command(command).orThrow();
         }

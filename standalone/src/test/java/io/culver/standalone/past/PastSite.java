@@ -1,5 +1,11 @@
 package io.culver.standalone.past;
 
+import java.util.HashMap;
+import java.time.Clock;
+import java.time.Duration;
+import io.culver.standalone.config.Settings;
+import io.culver.standalone.server.CulverServer;
+import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.node.feature.standby.ShowSite;
 import io.culver.node.feature.standby.SiteStatus;
 import io.culver.standalone.administration.AdministrationClient;
@@ -18,68 +24,77 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A data directory with its ports, which an earlier version and this one can serve in turn. */
-final class PastSite {
-    final Path data;
-    final InetSocketAddress imap =
+public final class PastSite {
+    public final Path data;
+    public final InetSocketAddress imap =
             new InetSocketAddress(InetAddress.getLoopbackAddress(), CulverProcess.freePort());
 
     private final int sitePort = CulverProcess.freePort();
+    private final Map<String, Object> keys = new HashMap<>();
     private final Path config;
 
-    PastSite(Path folder, String name) throws IOException {
+    public PastSite(Path folder, String name) throws IOException {
         this(folder, name, Map.of());
     }
 
     /** With further settings, whose keys lack {@code culver.}. */
-    PastSite(Path folder, String name, Map<String, Object> settings) throws IOException {
+    public PastSite(Path folder, String name, Map<String, Object> settings) throws IOException {
         data = folder.resolve(name);
+        keys.put("data", data.toString());
+        keys.put("warm-up", false);
+        keys.put("imap.port", imap.getPort());
+        keys.put("imap.tls-port", 0);
+        keys.put("imap.insecure-plaintext-login", true);
+        keys.put("mailbox.retention", "36500d");
+        keys.putAll(settings);
         String text =
-                String.format(
-                        Locale.ROOT,
-                        """
-                        culver:
-                          data: %s
-                          warm-up: false
-                          imap: {port: %d, tls-port: 0, insecure-plaintext-login: true}
-                          mailbox: {retention: 36500d}
-                        """,
-                        data,
-                        imap.getPort());
-        String further =
-                settings.entrySet().stream()
+                keys.entrySet().stream()
                         .map(it -> "  %s: \"%s\"\n".formatted(it.getKey(), it.getValue()))
-                        .collect(Collectors.joining());
-        config = Files.writeString(folder.resolve(name + ".yml"), text + further);
+                        .collect(Collectors.joining("", "culver:\n", ""));
+        config = Files.writeString(folder.resolve(name + ".yml"), text);
     }
 
-    /** A file that the version has written. */
-    static Path recorded(EarlierVersion version, String name) {
-        return Path.of("src", "test", "past", version.commit(), name).toAbsolutePath();
+    /** The settings of a store in this keyspace. */
+    static Map<String, Object> onCassandra(CassandraNode node, String keyspace) {
+        InetSocketAddress address = node.contactPoint();
+        return Map.of(
+                "store", "cassandra",
+                "cassandra.contact-points", address.getHostString() + ":" + address.getPort(),
+                "cassandra.keyspace", keyspace,
+                "cassandra.replication-factor", 1);
     }
 
-    /** Whether {@code -Dpast=COMMIT} asks to write the version's files again. */
-    static boolean isRewritten(EarlierVersion version) {
-        return System.getProperty("past", "").contains(version.commit());
+    /** The option that names the configuration. */
+    String config() {
+        return "--config=" + config;
     }
 
-    CulverProcess start() throws IOException, InterruptedException {
-        return CulverProcess.start("serve", "--config=" + config, "--site-port=" + sitePort);
+    /** Starts this version with a clock that begins at this time, for recordings that expire. */
+    CulverServer startAt(Instant time) throws IOException {
+        Map<String, Object> settings = new HashMap<>();
+        keys.forEach((key, value) -> settings.put("culver." + key, value));
+        Clock clock = Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), time));
+        return CulverServer.start(Settings.of(settings), clock);
     }
 
-    CulverProcess start(EarlierVersion version) throws IOException, InterruptedException {
+    public CulverProcess start() throws IOException, InterruptedException {
+        return CulverProcess.start("serve", config(), "--site-port=" + sitePort);
+    }
+
+    public CulverProcess start(EarlierVersion version) throws IOException, InterruptedException {
         if (version.isBefore(EarlierVersion.FOURTH)) { // it has no standbys
-            return CulverProcess.startIn(version.checkout(), "serve", "--config=" + config);
+            return CulverProcess.startIn(version.checkout(), "serve", config());
         }
         return CulverProcess.startIn(
-                version.checkout(), "serve", "--config=" + config, "--site-port=" + sitePort);
+                version.checkout(), "serve", config(), "--site-port=" + sitePort);
     }
 
     /** Runs a command of this version, which must succeed. */
-    String run(String... command) throws IOException, InterruptedException {
+    public String run(String... command) throws IOException, InterruptedException {
         return CulverProcess.run(here(command));
     }
 
-    String run(EarlierVersion version, String... command) throws IOException, InterruptedException {
+    public String run(EarlierVersion version, String... command) throws IOException, InterruptedException {
         return CulverProcess.runIn(version.checkout(), here(command));
     }
 
@@ -98,7 +113,7 @@ final class PastSite {
     }
 
     /** Waits until this standby has all that its primary has acknowledged so far. */
-    void awaitAllChanges() throws IOException {
+    public void awaitAllChanges() throws IOException {
         Instant now = Instant.now();
         try (AdministrationClient administration = AdministrationClient.open(data)) {
             Eventually.eventually(() -> isComplete(administration.run(new ShowSite()), now));

@@ -1,10 +1,10 @@
 package io.culver.standalone.past;
 
-import static io.culver.standalone.past.PastSite.recorded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.culver.model.LoginName;
+import io.culver.node.admin.account.DeleteAccount;
 import io.culver.node.admin.account.UndeleteAccount;
 import io.culver.node.admin.upkeep.VerifyAccounts;
 import io.culver.node.frame.grpc.OperationsClient;
@@ -22,12 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Opens the stores in {@code src/test/past}, which earlier versions wrote, and compares everything
@@ -50,13 +51,17 @@ class PastStoresIT {
         imap = new InetSocketAddress(InetAddress.getLoopbackAddress(), CulverProcess.freePort());
     }
 
+    static Stream<EarlierVersion> versions() {
+        return EarlierVersion.FIRST.recordingsFromHere();
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("versions")
     void embeddedStore(EarlierVersion version) throws IOException, InterruptedException {
-        Path archive = recorded(version, "embedded.zip");
-        Path shown = recorded(version, "embedded.txt");
+        Path archive = version.recorded("embedded.zip");
+        Path shown = version.recorded("embedded.txt");
         configure("store: embedded");
-        if (PastSite.isRewritten(version)) {
+        if (version.isRewritten()) {
             write(version, shown);
             FolderArchive.pack(data, archive);
         } else {
@@ -67,10 +72,10 @@ class PastStoresIT {
 
     /** Only the store is kept, so search indexes are downloaded from their copies in it. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("versions")
     void cassandraStore(EarlierVersion version) throws IOException, InterruptedException {
-        Path archive = recorded(version, "cassandra.cql.gz");
-        Path shown = recorded(version, "cassandra.txt");
+        Path archive = version.recorded("cassandra.cql.gz");
+        Path shown = version.recorded("cassandra.txt");
         String name = version == EarlierVersion.FIRST ? "past" : "past_" + version.commit();
         CassandraNode node = CassandraNode.shared();
         String contactPoint =
@@ -82,7 +87,7 @@ class PastStoresIT {
                 """
                         .formatted(contactPoint, name));
         try (var keyspace = new StoredKeyspace(node)) {
-            if (PastSite.isRewritten(version)) {
+            if (version.isRewritten()) {
                 write(version, shown);
                 keyspace.save(name, archive);
             } else {
@@ -119,7 +124,7 @@ class PastStoresIT {
                 administration -> {
                     new PastMail(imap, administration).restore();
                     Files.write(shown, ShownMail.ofAll(imap, administration));
-                    new EarlierCalls(administration).deleteAccount(new LoginName(PastMail.CAROL));
+                    administration.run(new DeleteAccount(new LoginName(PastMail.CAROL), false));
                 });
     }
 

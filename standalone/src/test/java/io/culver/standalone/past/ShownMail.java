@@ -1,7 +1,12 @@
 package io.culver.standalone.past;
 
+import static java.util.Optional.empty;
+
+import io.culver.model.LoginName;
+import io.culver.node.feature.past.HistoryChange;
+import io.culver.node.feature.past.ShowHistory;
+import io.culver.node.frame.api.Pages;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.HistoryCall;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
 import java.net.InetSocketAddress;
@@ -10,6 +15,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -54,11 +60,35 @@ final class ShownMail {
         List<String> lines = new ArrayList<>();
         for (String login : PastMail.LOGINS) {
             lines.addAll(of(server, login));
-            HistoryCall.lines(administration, login, false)
+            history(administration, login)
                     .forEach(line ->
                             lines.add(line.substring(0, Math.min(line.length(), LINE_MAX))));
         }
         return lines;
+    }
+
+    private static List<String> history(AdministrationClient administration, String login) {
+        var show = new ShowHistory(new LoginName(login), empty(), empty(), empty(), false, false, empty(), empty());
+        return Pages.joined(show, administration::run).changes().stream().map(ShownMail::line).toList();
+    }
+
+    /** The form is that of the recordings, whatever {@code account history} prints. */
+    private static String line(HistoryChange change) {
+        String target = change.target().map(it -> " -> " + it).orElse("");
+        String where = change.mailbox().map(it -> "\"" + it + target + '"').orElse("-");
+        String kind = change.kind().name().toLowerCase(Locale.ROOT);
+        String detail = change.uids().orElse("") + change.flags().map(ShownMail::flags).orElse("");
+        return "%s %s %s %s %s %s"
+                .formatted(change.time(), change.modSeq(), kind, where, change.messages(), detail)
+                .strip();
+    }
+
+    private static String flags(HistoryChange.FlagEdit edit) {
+        return switch (edit.mode()) {
+            case ADD -> " +" + edit.names();
+            case REMOVE -> " -" + edit.names();
+            case REPLACE -> " =" + edit.names();
+        };
     }
 
     /**
