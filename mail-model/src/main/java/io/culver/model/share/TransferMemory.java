@@ -4,6 +4,7 @@ import io.culver.model.DataSize;
 import io.culver.model.HeapShare;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Reason;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -53,7 +54,7 @@ public final class TransferMemory {
     /** What a transfer without a lease fails with. */
     public static MailException refusal() {
         return new MailException(
-                MailError.UNAVAILABLE, "Too many downloads and uploads at once", JUDGED_AFTER);
+                MailError.UNAVAILABLE, Reason.NONE, "Too many downloads and uploads at once", JUDGED_AFTER);
     }
 
     /** The octets of the leases that transfers need. */
