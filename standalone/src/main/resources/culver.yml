@@ -27,7 +27,7 @@ culver:
     key: ""
     # A directory with certificates for other server names (SNI). Culver looks there and in subdirectories for
     # `NAME.crt` with `NAME.key`, and for `fullchain.pem` with `privkey.pem`. Changed files are loaded within
-    # seconds. See docs/operating/tls.md#certificates-for-mail-programs.
+    # seconds. See docs/operating/tls.md#certificates-for-mail-clients.
     certificates: ""
     # Refuses the ciphers of TLS 1.2 that lack forward secrecy, on all ports for clients, also those of LMTP and
     # HTTP. Some old devices, such as scanners, have no other ciphers.
@@ -68,7 +68,7 @@ culver:
     # How often an idling client gets a sign of life, 10s to 29m. Each one wakes a phone, so one user's connections
     # get theirs together. Keep it below the idle timeout of load balancers and routers.
     heartbeat: 2m
-    # Capabilities that are not announced, as first aid for a program that stumbles over one. Comma-separated, such
+    # Capabilities that are not announced, as first aid for a client that stumbles over one. Comma-separated, such
     # as `COMPRESS, QRESYNC`. Their commands still work.
     hidden-capabilities: ""
 
@@ -127,7 +127,7 @@ culver:
     password-help: ""
 
   setup:
-    # The public servers with which mail programs set themselves up, such as `imaps://imap.example.org` and
+    # The public servers with which mail clients set themselves up, such as `imaps://imap.example.org` and
     # `smtps://smtp.example.org`. Give both. `imap://` and `smtp://` mean STARTTLS, a port may follow, and `{domain}`
     # stands for the user's domain. Mailbox nodes read these keys. See docs/operating/autoconfig.md.
     imap: ""
@@ -170,7 +170,7 @@ culver:
     # Whether the messages that a client has downloaded are marked as read when the client quits.
     mark-seen: false
 
-  # How mail programs and Sieve scripts name mailboxes. Give all front ends and LMTP servers the same values.
+  # How mail clients and Sieve scripts name mailboxes. Give all front ends and LMTP servers the same values.
   # An account can have its own `separator`, `prefix` and `utf8`: see `./culver account names`.
   names:
     # The character between the levels of a mailbox name: `/` or `.`. See docs/moving-in/mailbox-names.md.
@@ -242,7 +242,7 @@ culver:
 
   # Mail filters. Front ends read `enabled` and `port`. The other keys are read where the role `lmtp` runs.
   sieve:
-    # Whether front ends serve ManageSieve, by which mail programs manage users' mail filters. They listen on
+    # Whether front ends serve ManageSieve, by which mail clients manage users' mail filters. They listen on
     # the address of IMAP, and take the same certificates and logins.
     enabled: false
     # The port for ManageSieve. 0 picks a free port.
@@ -256,8 +256,8 @@ culver:
     # `recipient` uses the address to which the message came, which passes them. You can also give a fixed
     # address, or `<>`. See docs/integrating/sieve.md#let-forwarded-mail-pass-spf.
     redirect-sender: sender
-    # Whether a user's script may send mail under any address, as before version 0.7. Then every user can send
-    # in any other user's name, so turn it on only if all users trust each other. Set the same value in all
+    # Whether a user's script may send mail under any address. Then every user can send in any other user's name,
+    # so turn it on only if all users trust each other. Set the same value in all
     # roles. See docs/reference/sieve.md#senders.
     any-sender: false
     # How many addresses a script may notify of one message, from 0 to the value of `actions`.
@@ -370,8 +370,8 @@ culver:
     # uploads most of the index again. Other indexes, and those of deleted accounts, do not wait.
     # See docs/reference/search.md#deleted-mail.
     index-purge: 14d
-    # Whether new mail with a file gets the keyword `$HasAttachment`. Turn it on only after all mailbox nodes run
-    # 0.6. See docs/reference/mail-rules.md#attachments.
+    # Whether new mail with a file gets the keyword `$HasAttachment`. See
+    # docs/reference/mail-rules.md#attachments.
     attachment-keyword: false
     # How many accounts per second each node checks for data that is older than the retention period, to
     # delete it. 0 checks only accounts that change. A check without deletion costs five small reads.
@@ -507,7 +507,7 @@ culver:
     groups-claim: ""
     # Whether a user without an account gets one at their first login.
     add-accounts: false
-    # Whether a session ends within five minutes after its token has expired. Mail programs then log in again
+    # Whether a session ends within five minutes after its token has expired. Mail clients then log in again
     # with a new one.
     end-sessions: false
     # Whether an account is linked to its user's id at the provider, so that a later user with the same name is
@@ -639,8 +639,8 @@ culver:
       identity-token-file: ""
       authority: ""
       path-style: true
-    # Whether mail is deleted from the store once the buckets have it. Versions before 0.3 then refuse the
-    # store. See docs/operating/object-storage.md#delete-the-stores-copy.
+    # Whether mail is deleted from the store once the buckets have it. See
+    # docs/operating/object-storage.md#delete-the-stores-copy.
     delete-rows: false
     # Whether `delete-rows` may work with only one bucket.
     single-copy: false

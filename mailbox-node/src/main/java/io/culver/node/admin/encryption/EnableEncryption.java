@@ -32,7 +32,7 @@ import java.util.stream.Stream;
         atStandby = true,
         text = {
             "Encrypts all mail that is stored from now on, with the first key of culver.mailbox.master-keys. If that key is lost, so is the mail.",
-            "It cannot be undone, and earlier versions refuse the store afterwards. Run it again if it is interrupted."
+            "It cannot be undone. Run it again if it is interrupted."
         })
 public record EnableEncryption(
         @Argument(option = "--safe-copy", label = "FILE", text = SafeCopy.HELP) SafeCopy safeCopy,
