@@ -76,11 +76,6 @@ class NodeArchitectureTest {
             admin.domain.ShowDomain -> webhook.WebhookTopic
             admin.domain.ShowDomain -> webhook.domain.EventReceiver
             admin.domain.ShowDomain -> webhook.feed.Receivers
-            admin.earlier.EarlierTopic -> backup.BackupTopic
-            admin.earlier.EarlierTopic -> past.PastTopic
-            admin.earlier.grpc.AdministrationGrpcService -> past.history.AccountHistory
-            admin.earlier.grpc.AdministrationGrpcService -> past.history.Author
-            admin.earlier.grpc.AdministrationGrpcService -> past.history.RestoreMail
             frame.access.AccessTopic -> webhook.ReceiverOwners
             frame.access.AccessTopic -> webhook.WebhookTopic
             frame.access.Dismissals -> webhook.ReceiverOwners
@@ -103,7 +98,7 @@ class NodeArchitectureTest {
             """;
 
     /** The length of that list. Lower it with the list; never raise it. */
-    private static final int LISTED_USES = 43;
+    private static final int LISTED_USES = 38;
 
     /** So a reader can skip the features. */
     @Test

@@ -15,8 +15,8 @@ import io.culver.node.admin.attention.AttentionTopic;
 import io.culver.node.admin.cluster.ClusterTopic;
 import io.culver.node.admin.cluster.HealthCheck;
 import io.culver.node.admin.dialogue.DialogueTopic;
+import io.culver.node.admin.direct.DirectTopic;
 import io.culver.node.admin.domain.DomainTopic;
-import io.culver.node.admin.earlier.EarlierTopic;
 import io.culver.node.admin.encryption.EncryptionTopic;
 import io.culver.node.admin.expiry.ExpiryTopic;
 import io.culver.node.admin.figures.FiguresTopic;
@@ -136,11 +136,7 @@ public final class MailboxNode implements AutoCloseable {
                     topic(FiguresTopic.COMMANDS, it -> it.figures),
                     topic(Commands.none(), it -> LastBackupTopic.of(it.core)),
                     topic(Commands.none(), it -> SpamTopic.of(it.core, it.settings.spamFilter())),
-                    topic(
-                            Commands.none(),
-                            it ->
-                                    EarlierTopic.of(
-                                            it.core, it.past, it.backups, it.process.search())));
+                    topic(Commands.none(), it -> DirectTopic.of(it.core, it.backups::backUp)));
 
     /** The operations of a topic, and how a node gets the topic. */
     record Listed<T extends Topic>(Commands<T> commands, Function<MailboxNode, T> factory) {

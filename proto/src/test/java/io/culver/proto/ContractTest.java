@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.fail;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.culver.proto.mailbox.v1.AccountParts;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
-import io.culver.proto.mailbox.v1.AddToGroupRequest;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.EmailStateRequest;
 import io.culver.proto.mailbox.v1.EndAttemptRequest;
@@ -17,7 +16,6 @@ import io.culver.proto.mailbox.v1.HasRoomRequest;
 import io.culver.proto.mailbox.v1.JmapUserRequest;
 import io.culver.proto.mailbox.v1.KnownDialogueRules;
 import io.culver.proto.mailbox.v1.ListRequest;
-import io.culver.proto.mailbox.v1.ListSessionsRequest;
 import io.culver.proto.mailbox.v1.LogInRequest;
 import io.culver.proto.mailbox.v1.NodeWeight;
 import io.culver.proto.mailbox.v1.PastLogins;
@@ -25,6 +23,7 @@ import io.culver.proto.mailbox.v1.ProbeRequest;
 import io.culver.proto.mailbox.v1.RememberRequest;
 import io.culver.proto.mailbox.v1.RunJobRequest;
 import io.culver.proto.mailbox.v1.RunRequest;
+import io.culver.proto.mailbox.v1.SessionQuery;
 import io.culver.proto.mailbox.v1.SinceRequest;
 import io.culver.proto.mailbox.v1.SiteKey;
 import io.culver.proto.mailbox.v1.UidlsRequest;
@@ -75,13 +74,12 @@ class ContractTest {
                     RunJobRequest.getDescriptor().getFile(),
                     LogInRequest.getDescriptor().getFile(),
                     GrantClaims.getDescriptor().getFile(),
-                    AddToGroupRequest.getDescriptor().getFile(),
                     RunRequest.getDescriptor().getFile(),
                     RememberRequest.getDescriptor().getFile(),
                     ListRequest.getDescriptor().getFile(),
                     AppendRequest.getDescriptor().getFile(),
                     FindIndexRequest.getDescriptor().getFile(),
-                    ListSessionsRequest.getDescriptor().getFile(),
+                    SessionQuery.getDescriptor().getFile(),
                     KnownDialogueRules.getDescriptor().getFile(),
                     FollowRequest.getDescriptor().getFile(),
                     SiteKey.getDescriptor().getFile(),

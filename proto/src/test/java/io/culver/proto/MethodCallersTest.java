@@ -42,7 +42,7 @@ class MethodCallersTest {
         assertCallers(MessagesGrpc.getStoreMethod(), ProcessRole.FRONTEND_IMAP);
         assertCallers(ChangesGrpc.getAnnounceMethod(), ProcessRole.MAILBOX);
         assertCallers(SweepingGrpc.getSweepMethod(), ProcessRole.MAILBOX);
-        assertCallers(AdministrationGrpc.getSetPasswordMethod());
+        assertCallers(AdministrationGrpc.getAddAccountMethod());
     }
 
     private static void assertCallers(MethodDescriptor<?, ?> method, ProcessRole... roles) {

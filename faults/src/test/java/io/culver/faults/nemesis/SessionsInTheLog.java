@@ -3,25 +3,14 @@ package io.culver.faults.nemesis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
+import io.culver.model.LoginName;
 import io.culver.node.admin.account.ChangeQuota;
 import io.culver.node.admin.account.QuotaAmount;
 import io.culver.node.admin.upkeep.VerifyAccounts;
-import io.culver.model.LoginName;
-import io.culver.model.QuotaResource;
-import io.culver.model.QuotaSetting;
-import io.culver.proto.Responses;
-import io.culver.proto.client.ServiceCalls;
-import io.culver.proto.mailbox.v1.AdministrationGrpc;
-import io.culver.proto.mailbox.v1.VerifyAccountRequest;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.HistoryCall;
-import io.culver.standalone.past.EarlierCalls;
-import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** An earlier node uses, verifies and checkpoints a log whose entries record sessions. */
@@ -34,8 +23,7 @@ final class SessionsInTheLog {
     private final ClusterProcess newNode;
     private final ClusterProcess newFrontend;
 
-    SessionsInTheLog(UpgradedCluster cluster, ClusterProcess newNode)
-            throws IOException {
+    SessionsInTheLog(UpgradedCluster cluster, ClusterProcess newNode) throws IOException {
         this.cluster = cluster;
         this.newNode = newNode;
         newFrontend = cluster.frontendOf(newNode);
@@ -69,9 +57,10 @@ final class SessionsInTheLog {
         try (var administration = AdministrationClient.open(oldNode.data())) {
             assertLinesMatch(
                     List.of(">> earlier changes >>", ".* create \"x3\" 0" + EARLIER),
- history(oldNode));
+                    history(oldNode));
             var messages = Optional.of(new QuotaAmount("100"));
-            administration.run(new ChangeQuota(ALICE, Optional.empty(), messages, Optional.empty()));
+            administration.run(
+                    new ChangeQuota(ALICE, Optional.empty(), messages, Optional.empty()));
             assertEquals(List.of(), differences(administration));
         }
     }
@@ -95,11 +84,17 @@ final class SessionsInTheLog {
     }
 
     private static List<String> history(ClusterProcess node) {
-        return UpgradeCommands.run(node, "account history alice --sessions").output().lines().toList();
+        return UpgradeCommands.run(node, "account history alice --sessions")
+                .output()
+                .lines()
+                .toList();
     }
 
     private static List<String> differences(AdministrationClient administration) {
-        return administration.run(new VerifyAccounts(Optional.of(ALICE), false, true)).examples().stream()
+        return administration
+                .run(new VerifyAccounts(Optional.of(ALICE), false, true))
+                .examples()
+                .stream()
                 .map(it -> it.text())
                 .toList();
     }

@@ -4,8 +4,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.culver.proto.log.AuditLine;
 import io.culver.proto.mailbox.v1.AccountParts;
-import io.culver.proto.mailbox.v1.AddAccountsRequest;
-import io.culver.proto.mailbox.v1.AddAccountsResponse;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;
@@ -15,8 +13,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
-import java.net.SocketAddress;
-import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,14 +33,9 @@ public final class AdministrationLog implements ServerInterceptor {
             @Override
             public void onMessage(Q request) {
                 // Of a stream, only the first request has the name.
-                logged.account = logged.account.isEmpty() ? text(request, "login") : logged.account;
-                logged.group = text(request, "group");
-                logged.newName = text(request, "new_login") + text(request, "alias");
+                logged.account = logged.account.isEmpty() ? login(request) : logged.account;
                 if (request instanceof AccountParts parts) {
                     logged.name(parts);
-                }
-                if (request instanceof AddAccountsRequest many) {
-                    logged.newAccounts = many.getAccountsList();
                 }
                 super.onMessage(request);
             }
@@ -63,10 +54,10 @@ public final class AdministrationLog implements ServerInterceptor {
         return WORD.matcher(name).replaceAll("-").toLowerCase(Locale.ROOT);
     }
 
-    /** A field of a request; empty if the request does not have it. */
-    private static String text(Object request, String name) {
+    /** Empty if the request has no such field. */
+    private static String login(Object request) {
         if (request instanceof Message message) {
-            FieldDescriptor field = message.getDescriptorForType().findFieldByName(name);
+            FieldDescriptor field = message.getDescriptorForType().findFieldByName("login");
             return field == null ? "" : message.getField(field).toString();
         }
         return "";
@@ -76,10 +67,7 @@ public final class AdministrationLog implements ServerInterceptor {
         private final AtomicBoolean hasEnded = new AtomicBoolean();
         private final String action;
         private volatile String account = "";
-        private volatile String newName = "";
-        private volatile String group = "";
         private volatile String moved = "";
-        private volatile List<AddAccountsRequest.NewAccount> newAccounts = List.of();
 
         LoggedCall(ServerCall<Q, R> call, String action) {
             super(call);
@@ -97,35 +85,12 @@ public final class AdministrationLog implements ServerInterceptor {
         void end(String result) {
             if (hasEnded.compareAndSet(false, true)) {
                 boolean isSuccess = result.equals(Status.Code.OK.name());
-                log(action, isSuccess, isSuccess ? "" : result, account);
+                new AuditLine(getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))
+                        .event("iam", action, isSuccess)
+                        .reason(isSuccess ? "" : result)
+                        .with("user.target.name", account)
+                        .log("Operator's command");
             }
-        }
-
-        private void log(String action, boolean isSuccess, String reason, String target) {
-            SocketAddress client = getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-            new AuditLine(client)
-                    .event("iam", action, isSuccess)
-                    .reason(reason)
-                    .with("user.target.name", target)
-                    .with("user.changes.name", newName)
-                    .with("group.name", group)
-                    .log("Operator's command");
-        }
-
-        /** Logs each account of a call that adds many, unless it existed. */
-        @Override
-        public void sendMessage(R response) {
-            if (response instanceof AddAccountsResponse results) {
-                for (int i = 0; i < results.getResultsCount(); i++) {
-                    AddAccountsResponse.Result result = results.getResults(i);
-                    if (result.getKind() != AddAccountsResponse.Kind.EXISTED) {
-                        boolean isAdded = result.getKind() == AddAccountsResponse.Kind.ADDED;
-                        String target = newAccounts.get(i).getLogin();
-                        log("add-account", isAdded, result.getReason(), target);
-                    }
-                }
-            }
-            super.sendMessage(response);
         }
 
         @Override

@@ -30,7 +30,7 @@ public final class ReleaseCheck implements ServerInterceptor {
                     "JmapUsers/SetSubscription");
 
     private static final Pattern READS =
-            Pattern.compile("\\w+/(List|Show|Find|Read|Check|Verify|BackUp)\\w*");
+            Pattern.compile("\\w+/(List|Show|Find|Read|Check|BackUp)\\w*");
 
     private final Peers peers;
     private final boolean isForOperators;

@@ -211,11 +211,6 @@ public final class MailboxLimits {
 
     // Commands of operators
 
-    /**
-     * Accounts of one call that are added concurrently: each waits for the store most of the time.
-     */
-    public static final int ACCOUNTS_ADDED_AT_ONCE = 100;
-
     /** Accounts of a list that are read concurrently: each may take as much heap as when used. */
     public static final int QUOTAS_AT_ONCE = 8;
 

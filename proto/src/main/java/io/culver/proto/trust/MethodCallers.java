@@ -55,15 +55,7 @@ public final class MethodCallers {
             culver.search.v1.Upkeep       | any     | mailbox       | Inspect Rebuild Verify
             culver.mailbox.v1.Messages    | primary | | Import
             culver.mailbox.v1.Operations  | primary | frontend-http | Run Upload Download
-            culver.mailbox.v1.Administration | any     | | AddAccount AddAccounts SetPassword SetQuota
-            culver.mailbox.v1.Administration | any     | | DisableAccount EnableAccount RenameAccount
-            culver.mailbox.v1.Administration | any     | | AddAlias RemoveAlias RenewUidValidity
-            culver.mailbox.v1.Administration | any     | | ListAccounts DeleteAccount UndeleteAccount
-            culver.mailbox.v1.Administration | any     | | FindAccount VerifyAccount ShowHistory
-            culver.mailbox.v1.Administration | any     | | RestoreMailboxes UndeleteMessages
-            culver.mailbox.v1.Administration | any     | | BackUp SetRetention ShowLives
-            culver.mailbox.v1.GroupAdministration | any     | | AddToGroup RemoveFromGroup ListGroups
-            culver.mailbox.v1.GroupAdministration | any     | | ListGroup
+            culver.mailbox.v1.Administration | any     | | AddAccount FindAccount ShowLives BackUp
             culver.mailbox.v1.AccountMoves | any     | | ReadAccount WriteAccount HoldAccount
             culver.mailbox.v1.AccountMoves | any     | | ReleaseAccount CheckAccount ReadPast ListPast
             culver.mailbox.v1.Sites       | any     | | ExchangeFormerPrimaries
@@ -71,12 +63,6 @@ public final class MethodCallers {
             culver.mailbox.v1.Sites       | any     | | FetchAccounts
             culver.mailbox.v1.Sites       | any     | | FetchContents FetchRow ListKeys Compare MarkRescued Survey
             culver.mailbox.v1.Following   | any     | | Follow OpenAccount SealPassword
-            culver.mailbox.v1.SessionAdministration | any     | | ListSessions EndSessions
-            culver.mailbox.v1.LoginAdministration | any     | | AddAppPassword ListAppPasswords
-            culver.mailbox.v1.LoginAdministration | any     | | RevokeAppPassword SetSecondFactor ListLogins
-            culver.mailbox.v1.LoginAdministration | any     | | SetActsForOthers AddRestrictedAppPassword
-            culver.mailbox.v1.LimitAdministration | any     | | ListHeldLogins ReleaseLogins
-            culver.mailbox.v1.SearchAdministration | any     | | ShowIndex RebuildIndex VerifyIndex
             """;
 
     private record Rule(boolean needsPrimary, Set<ProcessRole> roles) {}

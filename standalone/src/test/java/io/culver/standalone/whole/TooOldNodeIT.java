@@ -8,19 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
-import io.culver.model.Secret;
 import io.culver.model.MailException;
-import org.junit.jupiter.api.function.Executable;
-import io.culver.proto.mailbox.v1.AdministrationGrpc;
-import io.culver.proto.mailbox.v1.DisableAccountRequest;
-import io.culver.proto.mailbox.v1.FindAccountRequest;
+import io.culver.model.Secret;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.Culver;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CertificateAuthority;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -32,10 +27,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**

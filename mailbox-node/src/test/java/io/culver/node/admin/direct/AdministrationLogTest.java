@@ -183,6 +183,6 @@ class AdministrationLogTest {
                         .filter(method -> method.getInputType().findFieldByName("login") == null)
                         .map(MethodDescriptor::getName)
                         .toList();
-        assertEquals(List.of("AddAccounts", "ListAccounts", "ShowLives", "BackUp"), without);
+        assertEquals(List.of("ShowLives", "BackUp"), without);
     }
 }

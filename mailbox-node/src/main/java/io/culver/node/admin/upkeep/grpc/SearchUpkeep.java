@@ -9,10 +9,8 @@ import io.culver.proto.routing.Nodes;
 import io.culver.proto.search.v1.InspectRequest;
 import io.culver.proto.search.v1.InspectResponse;
 import io.culver.proto.search.v1.RebuildRequest;
-import io.culver.proto.search.v1.RebuildResponse;
 import io.culver.proto.search.v1.UpkeepGrpc;
 import io.culver.proto.search.v1.VerifyRequest;
-import io.culver.proto.search.v1.VerifyResponse;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Optional;
@@ -86,7 +84,11 @@ public final class SearchUpkeep {
      * @param progress gets how many of how many messages are indexed
      */
     public void rebuild(AccountId account, BiConsumer<Long, Long> progress) {
-        forwardRebuild(account, it -> progress.accept(it.getMessages(), it.getAllMessages()));
+        var request = RebuildRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
+        Responses.takeAll(
+                stub(account).rebuild(request),
+                TextSearchLimits.UPKEEP_SILENCE,
+                it -> progress.accept(it.getMessages(), it.getAllMessages()));
     }
 
     /**
@@ -97,8 +99,10 @@ public final class SearchUpkeep {
      */
     public void verify(
             AccountId account, BiConsumer<Long, Long> progress, Consumer<String> differences) {
-        forwardVerify(
-                account,
+        var request = VerifyRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
+        Responses.takeAll(
+                stub(account).verify(request),
+                TextSearchLimits.UPKEEP_SILENCE,
                 it -> {
                     if (it.hasProgress()) {
                         progress.accept(
@@ -109,7 +113,7 @@ public final class SearchUpkeep {
                 });
     }
 
-    public InspectResponse inspect(AccountId account) {
+    private InspectResponse inspect(AccountId account) {
         try {
             return UpkeepGrpc.newBlockingStub(search.of(account))
                     .withDeadlineAfter(TextSearchLimits.SEARCH_TIMEOUT)
@@ -120,16 +124,6 @@ public final class SearchUpkeep {
         } catch (StatusRuntimeException e) {
             throw GrpcErrors.fromRead(e);
         }
-    }
-
-    public void forwardRebuild(AccountId account, Consumer<RebuildResponse> out) {
-        var request = RebuildRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
-        Responses.takeAll(stub(account).rebuild(request), TextSearchLimits.UPKEEP_SILENCE, out);
-    }
-
-    public void forwardVerify(AccountId account, Consumer<VerifyResponse> out) {
-        var request = VerifyRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
-        Responses.takeAll(stub(account).verify(request), TextSearchLimits.UPKEEP_SILENCE, out);
     }
 
     private UpkeepGrpc.UpkeepBlockingV2Stub stub(AccountId account) {

@@ -1,0 +1,25 @@
+package io.culver.node.admin.direct;
+
+import io.culver.mailbox.MailboxService;
+import io.culver.node.admin.direct.grpc.AdministrationGrpcService;
+import io.culver.node.frame.api.Topic;
+import io.grpc.BindableService;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The calls that backups, imports and moves make directly. New commands are operations instead. */
+public record DirectTopic(List<BindableService> operatorServices) implements Topic {
+    /**
+     * @param backup copies the store to a directory, and returns until when the copy can be
+     *     restored
+     */
+    public static DirectTopic of(MailboxService core, Function<Path, Optional<Instant>> backup) {
+        return new DirectTopic(
+                List.of(
+                        new AdministrationGrpcService(
+                                core.accounts().accounts(), core.mail().settings(), backup)));
+    }
+}
