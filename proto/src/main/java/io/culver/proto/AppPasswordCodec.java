@@ -49,7 +49,7 @@ public final class AppPasswordCodec {
     }
 
     /** Fails with {@code INVALID} if there are several restrictions. */
-    public static Access access(boolean isReadOnly, boolean isNoSend, boolean isSendOnly) {
+    private static Access access(boolean isReadOnly, boolean isNoSend, boolean isSendOnly) {
         return Malformed.unless(
                 () -> Access.of(isReadOnly, isNoSend, isSendOnly),
                 "several restrictions of an app password");
@@ -65,7 +65,7 @@ public final class AppPasswordCodec {
      *
      * @param expires in milliseconds since 1970-01-01T00:00:00Z
      */
-    public static AppPassword.Terms terms(
+    private static AppPassword.Terms terms(
             String name, Optional<Long> expires, List<String> networks, Access access) {
         return Malformed.unless(
                 () ->

@@ -57,7 +57,7 @@ public final class LoginCodec {
         return name.map(LoginName::value).orElse("");
     }
 
-    static Optional<LoginName> optionalName(String name) {
+    private static Optional<LoginName> optionalName(String name) {
         return name.isEmpty() ? Optional.empty() : Optional.of(NameCodec.loginName(name));
     }
 

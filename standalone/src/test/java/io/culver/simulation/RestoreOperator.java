@@ -3,6 +3,7 @@ package io.culver.simulation;
 import io.culver.mailbox.codec.EntryCodec;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.node.feature.past.history.RecoveryRun;
 import io.culver.node.feature.past.history.RestoreMail;
 import io.culver.simulation.disk.SharedStore;
 import io.culver.simulation.mail.ModelQuota;
@@ -80,7 +81,8 @@ final class RestoreOperator {
                                             Optional.of(it.time),
                                             Optional.empty(),
                                             Optional.empty()),
-                                    new MailboxName(into)));
+                                    new MailboxName(into),
+                                    RecoveryRun.QUIET));
         });
     }
 
@@ -103,7 +105,8 @@ final class RestoreOperator {
                                                     AcceptAnyPassword.ACCOUNT,
                                                     it.time,
                                                     mailbox.map(MailboxName::new),
-                                                    new MailboxName(into))));
+                                                    new MailboxName(into),
+                                                    RecoveryRun.QUIET)));
         });
     }
 

@@ -256,13 +256,6 @@ public final class AccountDeletion {
      * and those aliases that no other account has. Can be repeated after a failure. Fails with
      * {@code NO_SUCH_ACCOUNT} if there is none within the retention period; {@code ALREADY_EXISTS}
      * if another account has the name.
-     */
-    public void undelete(LoginName login) {
-        undelete(login, UnaryOperator.identity());
-    }
-
-    /**
-     * As {@link #undelete(LoginName)}.
      *
      * @param allowed returns the entry with the aliases that may be restored, or refuses
      */

@@ -321,11 +321,6 @@ public final class Groups {
         records.delete(ALL, SharingRecords.group(group));
     }
 
-    /** The groups that have users, sorted, each in one spelling. */
-    public List<GroupName> list() {
-        return everyName().filter(this::isListed).toList();
-    }
-
     /** All groups that ever had users, in the order of a {@link NameList}. Reads all at once. */
     public Stream<GroupName> everyName() {
         return records.owners(List.of(ALL), Integer.MAX_VALUE).stream()

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -120,7 +121,7 @@ class AccountsTest {
         accounts.deletion().delete(ADA);
         accounts.add(ALIAS, PASSWORD);
 
-        accounts.deletion().undelete(ADA);
+        accounts.deletion().undelete(ADA, UnaryOperator.identity());
 
         assertEquals(ada, accounts.find(new LoginName("countess")));
         assertEquals(Set.of(new LoginName("countess")), entry(ADA).aliases());

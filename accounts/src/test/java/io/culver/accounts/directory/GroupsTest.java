@@ -38,19 +38,23 @@ class GroupsTest {
                 .add(new DirectoryEntry(EVE, new AccountId(new UUID(1, 2)), PasswordHash.NONE));
     }
 
+    private List<GroupName> listed() {
+        return groups.everyName().filter(groups::isListed).toList();
+    }
+
     @Test
     void listsGroupsAndTheirUsers() {
         groups.add(STAFF, EVE);
         groups.add(STAFF, ADA);
         groups.add(STAFF, ADA);
         groups.add(CHOIR, ADA);
-        assertEquals(List.of(CHOIR, STAFF), groups.list());
+        assertEquals(List.of(CHOIR, STAFF), listed());
         assertEquals(List.of(ADA, EVE), groups.users(STAFF));
         assertEquals(Set.of(CHOIR, STAFF), groups.of(ada));
 
         groups.remove(CHOIR, ADA);
         groups.remove(CHOIR, ADA);
-        assertEquals(List.of(STAFF), groups.list());
+        assertEquals(List.of(STAFF), listed());
         assertEquals(Set.of(STAFF), groups.of(ada));
     }
 
@@ -61,7 +65,7 @@ class GroupsTest {
         assertEquals(List.of(new LoginName("lovelace")), groups.users(STAFF));
         groups.removeFromAll(ada);
         assertEquals(Set.of(), groups.of(ada));
-        assertEquals(List.of(), groups.list());
+        assertEquals(List.of(), listed());
     }
 
     /** An account whose login name looks like a group shares mailboxes; it gives no rights. */
@@ -120,7 +124,7 @@ class GroupsTest {
 
         assertEquals(Set.of(unicode, ascii), groups.of(ada));
         assertEquals(List.of(ADA, EVE), groups.users(ascii));
-        assertEquals(1, groups.list().size());
+        assertEquals(1, listed().size());
         groups.remove(ascii, ADA);
         assertEquals(Set.of(), groups.of(ada));
     }

@@ -17,6 +17,7 @@ import io.culver.model.Secret;
 import io.culver.model.login.Credential;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -102,7 +103,7 @@ class NewNamesTest {
         accounts.names().addAlias(name, ADA);
         assertFalse(accounts.add(imported(name)));
         accounts.deletion().delete(name);
-        accounts.deletion().undelete(name);
+        accounts.deletion().undelete(name, UnaryOperator.identity());
         assertEquals(ada, rig.logIn(Credential.password(name, PASSWORD)).account());
     }
 }

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -85,9 +86,13 @@ class HostedDomainsTest {
         refuses(
                 MailError.LIMIT,
                 "too many",
-                () -> node.accounts.deletion().undelete(new LoginName("old@a.example")));
+                () ->
+                        node.accounts
+                                .deletion()
+                                .undelete(
+                                        new LoginName("old@a.example"), UnaryOperator.identity()));
         node.rename("king@a.example", "king@b.example");
-        node.accounts.deletion().undelete(new LoginName("old@a.example"));
+        node.accounts.deletion().undelete(new LoginName("old@a.example"), UnaryOperator.identity());
         assertEquals(List.of("bob@a.example", "old@a.example"), rig.stored(A));
         assertEquals(2, node.tally(A).accounts());
     }
@@ -139,7 +144,11 @@ class HostedDomainsTest {
         refuses(
                 MailError.LIMIT,
                 "add up to 45",
-                () -> node.accounts.deletion().undelete(new LoginName("ada@a.example")));
+                () ->
+                        node.accounts
+                                .deletion()
+                                .undelete(
+                                        new LoginName("ada@a.example"), UnaryOperator.identity()));
         assertEquals(new Tally(2, 2, 0, BigInteger.ZERO), node.tally(A));
     }
 

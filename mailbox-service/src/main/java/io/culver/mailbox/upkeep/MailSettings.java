@@ -15,7 +15,6 @@ import io.culver.model.MailException;
 import io.culver.model.NameForm;
 import io.culver.model.Octets;
 import io.culver.model.OpId;
-import io.culver.model.Quota;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import java.nio.charset.StandardCharsets;
@@ -51,11 +50,6 @@ public final class MailSettings {
         this.lives = lives;
 
         this.random = random;
-    }
-
-    /** Usage and limits, as {@link AccountOwners#quota}. */
-    public Quota quota(AccountId account) {
-        return owners.quota(account);
     }
 
     /**

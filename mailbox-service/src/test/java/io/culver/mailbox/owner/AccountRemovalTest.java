@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -116,7 +117,9 @@ class AccountRemovalTest {
             assertEquals(0, contents());
             assertEquals(List.of(), rig.store().accounts().credentials().list(OwnerRig.ACCOUNT));
             var refusal =
-                    assertThrows(MailException.class, () -> accounts.deletion().undelete(LOGIN));
+                    assertThrows(
+                            MailException.class,
+                            () -> accounts.deletion().undelete(LOGIN, UnaryOperator.identity()));
             assertEquals(MailError.NO_SUCH_ACCOUNT, refusal.error());
         }
         round();
@@ -233,7 +236,9 @@ class AccountRemovalTest {
                             clock,
                             new Random(7));
             var refusal =
-                    assertThrows(MailException.class, () -> accounts.deletion().undelete(LOGIN));
+                    assertThrows(
+                            MailException.class,
+                            () -> accounts.deletion().undelete(LOGIN, UnaryOperator.identity()));
             assertEquals(MailError.NO_SUCH_ACCOUNT, refusal.error());
         }
         assertTrue(rig.log().head(OwnerRig.ACCOUNT).orElseThrow().isClosed());

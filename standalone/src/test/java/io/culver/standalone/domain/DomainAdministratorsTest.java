@@ -118,7 +118,7 @@ class DomainAdministratorsTest {
                     () ->
                             other.core()
                                     .mail()
-                                    .settings()
+                                    .owners()
                                     .quota(ada)
                                     .limits()
                                     .of(QuotaResource.STORAGE);

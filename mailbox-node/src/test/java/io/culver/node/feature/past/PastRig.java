@@ -132,18 +132,15 @@ final class PastRig {
                 new AccountHistory.ChangeFilter(
                         Optional.empty(), Optional.empty(), Optional.empty());
         new AccountHistory(node, groups)
-                .list(
-                        ACCOUNT,
-                        all,
-                        it -> {
-                            String by =
-                                    it.author().origin() instanceof Origin.Login login
-                                            ? login.session()
-                                            : "-";
-                            lines.append(
-                                    "%s %s %s %s%n"
-                                            .formatted(by, it.kind(), it.mailbox(), it.detail()));
-                        });
+                .page(ACCOUNT, all, Optional.empty(), Integer.MAX_VALUE)
+                .forEach(it -> {
+                    String by =
+                            it.author().origin() instanceof Origin.Login login
+                                    ? login.session()
+                                    : "-";
+                    lines.append(
+                            "%s %s %s %s%n".formatted(by, it.kind(), it.mailboxes(), it.detail()));
+                });
         return lines.toString();
     }
 

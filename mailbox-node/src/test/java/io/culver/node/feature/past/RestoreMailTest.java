@@ -43,13 +43,13 @@ import io.culver.model.UidSet;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.UserScripts;
 import io.culver.node.feature.past.history.AccountHistory;
+import io.culver.node.feature.past.history.RecoveryRun;
 import io.culver.node.feature.past.history.RestoreMail;
 import io.culver.testkit.ManualClock;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,9 +104,16 @@ class RestoreMailTest {
         execute(new Request.Expunge(id, uids));
     }
 
-    private List<RestoreMail.Restored> restore(Instant time, String... mailbox) {
+    private record Restored(MailboxName mailbox, long messages) {}
+
+    private List<Restored> restore(Instant time, String... mailbox) {
         Optional<MailboxName> only = List.of(mailbox).stream().findFirst().map(MailboxName::new);
-        return past.restore(OwnerRig.ACCOUNT, time, only, INTO);
+        return past
+                .restore(OwnerRig.ACCOUNT, time, only, INTO, RecoveryRun.QUIET)
+                .mailboxes()
+                .stream()
+                .map(it -> new Restored(it.name(), it.restored()))
+                .toList();
     }
 
     private static void assertRefused(MailError error, Executable step) {
@@ -124,7 +131,7 @@ class RestoreMailTest {
 
         var restored = restore(then);
 
-        assertEquals(List.of(new RestoreMail.Restored(new MailboxName("Restored/a"), 5)), restored);
+        assertEquals(List.of(new Restored(new MailboxName("Restored/a"), 5)), restored);
         List<NewMessage> after = messages(mailbox("Restored/a"));
         assertEquals(before.subList(0, 4), after.subList(0, 4));
         assertNotEquals(before.getLast().email(), after.getLast().email());
@@ -289,7 +296,13 @@ class RestoreMailTest {
         var folder = new MailboxName("r");
         assertRefused(
                 MailError.OVER_QUOTA,
-                () -> past.restore(OwnerRig.ACCOUNT, then, Optional.empty(), folder));
+                () ->
+                        past.restore(
+                                OwnerRig.ACCOUNT,
+                                then,
+                                Optional.empty(),
+                                folder,
+                                RecoveryRun.QUIET));
 
         assertEquals(before.list(), owner().current().list());
         assertTrue(owner().current().mailbox(new MailboxName("Restored/b")).isEmpty());
@@ -303,7 +316,7 @@ class RestoreMailTest {
         expunge("a", uids(1, 1));
         sweepDaily(10);
 
-        assertEquals(1, past.undelete(OwnerRig.ACCOUNT, ANY, INTO).messages());
+        assertEquals(1, past.undelete(OwnerRig.ACCOUNT, ANY, INTO, RecoveryRun.QUIET).messages());
         expunge("a", uids(2, 2));
         sweepDaily(25);
 
@@ -351,7 +364,8 @@ class RestoreMailTest {
                                         Optional.of(then),
                                         Optional.empty(),
                                         Optional.empty()),
-                                INTO));
+                                INTO,
+                                RecoveryRun.QUIET));
     }
 
     @Test
@@ -378,8 +392,8 @@ class RestoreMailTest {
         execute(new Request.DeleteMailbox(new MailboxName("b")));
 
         // Five messages left a or b; one of them was in both.
-        assertEquals(5, past.undelete(OwnerRig.ACCOUNT, ANY, INTO).messages());
-        assertEquals(0, past.undelete(OwnerRig.ACCOUNT, ANY, INTO).messages());
+        assertEquals(5, past.undelete(OwnerRig.ACCOUNT, ANY, INTO, RecoveryRun.QUIET).messages());
+        assertEquals(0, past.undelete(OwnerRig.ACCOUNT, ANY, INTO, RecoveryRun.QUIET).messages());
         assertEquals(5, mailbox("Restored").messages().count());
         assertTrue(
                 messages(mailbox("Restored")).stream()
@@ -393,7 +407,7 @@ class RestoreMailTest {
         execute(new Request.CopyMessages(mailbox("a").id(), uids(1, 2), new MailboxName("b")));
         expunge("a", ALL);
 
-        assertEquals(1, past.undelete(OwnerRig.ACCOUNT, ANY, INTO).messages());
+        assertEquals(1, past.undelete(OwnerRig.ACCOUNT, ANY, INTO, RecoveryRun.QUIET).messages());
     }
 
     @Test
@@ -407,14 +421,14 @@ class RestoreMailTest {
         var one =
                 new RestoreMail.DeletedMessageFilter(
                         Optional.empty(), Optional.empty(), Optional.of(email), Optional.empty());
-        assertEquals(1, past.undelete(OwnerRig.ACCOUNT, one, INTO).messages());
+        assertEquals(1, past.undelete(OwnerRig.ACCOUNT, one, INTO, RecoveryRun.QUIET).messages());
         var inA =
                 new RestoreMail.DeletedMessageFilter(
                         Optional.of(new MailboxName("a")),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty());
-        assertEquals(3, past.undelete(OwnerRig.ACCOUNT, inA, INTO).messages());
+        assertEquals(3, past.undelete(OwnerRig.ACCOUNT, inA, INTO, RecoveryRun.QUIET).messages());
         assertEquals(4, mailbox("Restored").messages().count());
     }
 
@@ -424,7 +438,7 @@ class RestoreMailTest {
         expunge("a", ALL);
         ModSeq indexed = owner().current().seq();
 
-        past.undelete(OwnerRig.ACCOUNT, ANY, INTO);
+        past.undelete(OwnerRig.ACCOUNT, ANY, INTO, RecoveryRun.QUIET);
 
         var news = owner().changes().contentsSince(indexed);
         assertFalse(news.isReset());
@@ -439,27 +453,24 @@ class RestoreMailTest {
         execute(new Request.RenameMailbox(new MailboxName("a"), new MailboxName("b")));
         Instant until = clock.instant();
         fill("c", 1);
-        List<String> lines = new ArrayList<>();
+        var filter =
+                new AccountHistory.ChangeFilter(
+                        Optional.of(new MailboxName("a")), Optional.of(since), Optional.of(until));
 
-        new AccountHistory(node, new Groups(rig.store().accounts()))
-                .list(
-                        OwnerRig.ACCOUNT,
-                        new AccountHistory.ChangeFilter(
-                                Optional.of(new MailboxName("a")),
-                                Optional.of(since),
-                                Optional.of(until)),
-                        it ->
-                                lines.add(
-                                        it.kind()
-                                                + " "
-                                                + it.mailbox()
-                                                + " "
-                                                + it.messages()
-                                                + " "
-                                                + it.detail()));
+        List<String> lines =
+                new AccountHistory(node, new Groups(rig.store().accounts()))
+                        .page(OwnerRig.ACCOUNT, filter, Optional.empty(), 100).stream()
+                                .map(it ->
+                                        "%s %s %s %s"
+                                                .formatted(
+                                                        it.kind(),
+                                                        it.mailboxes(),
+                                                        it.messages(),
+                                                        it.detail()))
+                                .toList();
 
         assertEquals(
-                List.of("store a 2 2:3 +[\\Deleted]", "expunge a 2 2:3", "rename a -> b 0 "),
+                List.of("store [a] 2 2:3 +[\\Deleted]", "expunge [a] 2 2:3", "rename [a, b] 0 "),
                 lines);
     }
 }

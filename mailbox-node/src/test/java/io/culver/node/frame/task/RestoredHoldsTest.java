@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,7 +76,9 @@ class RestoredHoldsTest extends ExpiredMailFixture {
 
         home.run(root, new DeleteAccount(NAME, true));
 
-        refuses(MailError.NO_SUCH_ACCOUNT, () -> home.accounts().deletion().undelete(NAME));
+        refuses(
+                MailError.NO_SUCH_ACCOUNT,
+                () -> home.accounts().deletion().undelete(NAME, UnaryOperator.identity()));
         refuses(
                 MailError.PERMISSION_DENIED,
                 () -> home.run(root, new EraseAccount(NAME, Optional.empty())));

@@ -52,6 +52,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -362,7 +363,7 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
 
         refuses(MailError.CANNOT, () -> unpack(target, OPERATOR, pack, true));
 
-        target.accounts().deletion().undelete(NAME);
+        target.accounts().deletion().undelete(NAME, UnaryOperator.identity());
         assertTrue(has(target, email));
         assertEquals(List.of(), owners(target).verify(ada).differences());
     }

@@ -13,7 +13,6 @@ import io.culver.mailbox.owner.PastVisitor;
 import io.culver.model.AccountId;
 import io.culver.model.AnnotationName;
 import io.culver.model.FlagChange;
-import io.culver.model.LoginName;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
@@ -27,7 +26,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Lists the changes of an account. */
 public final class AccountHistory {
@@ -63,11 +61,6 @@ public final class AccountHistory {
             String uids,
             Change change,
             Author author) {
-        /** {@code from -> to} for two mailboxes. */
-        public String mailbox() {
-            return mailboxes.stream().map(MailboxName::value).collect(Collectors.joining(" -> "));
-        }
-
         /** The names of the annotations that it changed; their values are private. */
         public List<String> annotations() {
             return change instanceof Change.MetadataChanged it
@@ -85,14 +78,6 @@ public final class AccountHistory {
             }
             return uids + String.join(" ", annotations());
         }
-
-        /** Who made it, if they used a mailbox of another user; else empty. */
-        public String user() {
-            return author.guestName()
-                    .map(LoginName::value)
-                    .or(() -> author.guest().map(AccountId::toString))
-                    .orElse("");
-        }
     }
 
     /** Selects changes by mailbox and time; an empty field selects all. */
@@ -100,15 +85,9 @@ public final class AccountHistory {
             Optional<MailboxName> mailbox, Optional<Instant> since, Optional<Instant> until) {}
 
     /**
-     * Lists the selected changes, oldest first. Fails with {@code CANNOT} if the past is not kept
-     * that long.
+     * Lists at most {@code limit} of the selected changes, oldest first: those that follow the one
+     * {@code after}. Fails with {@code CANNOT} if the past is not kept that long.
      */
-    public void list(AccountId account, ChangeFilter filter, Consumer<Line> out) {
-        AccountOwner owner = owners.owner(account);
-        owner.replay(filter.since(), writer(owner, filter, out, () -> false));
-    }
-
-    /** As {@link #list}, but at most {@code limit} changes, which follow the one {@code after}. */
     public List<Line> page(
             AccountId account, ChangeFilter filter, Optional<ModSeq> after, int limit) {
         AccountOwner owner = owners.owner(account);

@@ -58,23 +58,12 @@ public final class RestoreMail {
         Map<EmailId, EmailId> of(AccountId account, Collection<NewMessage> messages);
     }
 
-    /** A mailbox with the number of messages that were restored to it. */
-    public record Restored(MailboxName mailbox, long messages) {}
-
     /** Selects deleted messages; an empty field selects all. */
     public record DeletedMessageFilter(
             Optional<MailboxName> mailbox,
             Optional<Instant> since,
             Optional<EmailId> email,
             Optional<String> messageId) {}
-
-    /** As {@link #restore(AccountId, Instant, Optional, MailboxName, RecoveryRun)}. */
-    public List<Restored> restore(
-            AccountId account, Instant time, Optional<MailboxName> mailbox, MailboxName into) {
-        return restore(account, time, mailbox, into, RecoveryRun.QUIET).mailboxes().stream()
-                .map(it -> new Restored(it.name(), it.restored()))
-                .toList();
-    }
 
     /**
      * Restores the contents of one or all mailboxes at a past time into new mailboxes of the same
@@ -138,11 +127,6 @@ public final class RestoreMail {
                     MailError.NO_SUCH_MAILBOX, "There was no such mailbox at that time");
         }
         return sources;
-    }
-
-    /** As {@link #undelete(AccountId, DeletedMessageFilter, MailboxName, RecoveryRun)}. */
-    public Restored undelete(AccountId account, DeletedMessageFilter filter, MailboxName into) {
-        return new Restored(into, undelete(account, filter, into, RecoveryRun.QUIET).messages());
     }
 
     /**
