@@ -8,14 +8,9 @@
 @param Words t
 @param ClusterState cluster
 @param Optional<SiteStatus> site
-@param boolean isWell
 
 @template.part.page(v, title = "cluster.title", lead = t.say("cluster.lead"), content = @`
-    @if(cluster.health().isPresent())
-        @template.part.verdict(v, cluster.health().get())
-    @else
-        <div class="alert ${isWell ? "alert-success" : "alert-danger"}">${t.text(isWell ? "cluster.well" : "cluster.unwell")}</div>
-    @endif
+    @template.part.verdict(v, cluster.health())
     !{var own = t.text("cluster.this-process");}
     <div class="card card-body">
         @template.part.tier(v, "cluster.front-ends", nodes = @`
@@ -64,10 +59,10 @@
             `)
         @endif
     </div>
-    @if(cluster.health().isPresent() && !cluster.oneProcess())
+    @if(!cluster.oneProcess())
         <div class="card card-body">
             @template.part.tier(v, "cluster.processes", nodes = @`
-                @for(var it : cluster.health().get().processes())
+                @for(var it : cluster.health().processes())
                     @template.part.node(v, it.name(), "cluster.node.connected", "",
                         t.name(List.of(it.role(), it.version().map(version -> version.number()).orElse("< 0.6"))))
                 @endfor

@@ -14,8 +14,8 @@
 @param boolean isShown
 !{var sentences = new Sentences(t);}
 !{var id = v.form().entered("row");}
-!{var mayTick = v.may(UndoRow.class) && page.rows().stream().anyMatch(it -> it.offered() != TimelineRow.Offer.NONE && it.kind() != TimelineRow.Kind.MAILBOX_RENAMED);}
-!{var removes = page.rows().stream().anyMatch(it -> it.offered() == TimelineRow.Offer.ASK);}
+!{var mayTick = v.may(UndoRow.class) && page.rows().stream().anyMatch(it -> it.offer() != TimelineRow.Offer.NONE && it.kind() != TimelineRow.Kind.MAILBOX_RENAMED);}
+!{var removes = page.rows().stream().anyMatch(it -> it.offer() == TimelineRow.Offer.ASK);}
 @template.part.page(v, title = "messages.title", content = @`
     @template.part.shortages(v, shortages)
     <div class="card">

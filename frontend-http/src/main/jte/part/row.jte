@@ -12,7 +12,7 @@
 !{var sentences = new Sentences(t);}
 !{var says = new RowSentences(t, row);}
 !{var text = v.form().text("q");}
-!{var offer = v.may(UndoRow.class) ? row.offered() : TimelineRow.Offer.NONE;}
+!{var offer = v.may(UndoRow.class) ? row.offer() : TimelineRow.Offer.NONE;}
 <li class="list-group-item entry">
     <div class="event">
         <svg class="${row.undone() ? "text-success-emphasis" : null}" viewBox="0 0 24 24" aria-hidden="true"><path d="${says.icon()}"></path></svg>
@@ -34,7 +34,7 @@
                     <a class="quiet" href="${v.link("/timeline/undo", "row", result.id())}">${says.takeBack()}<span class="visually-hidden">: ${says.title()}</span></a>
                 @endif
             </div>
-        @elseif(row.offered() == TimelineRow.Offer.NONE)
+        @elseif(row.offer() == TimelineRow.Offer.NONE)
             <div class="details mt-1">${t.text("timeline.settled")}</div>
         @endif
         @for(var it : row.copies())

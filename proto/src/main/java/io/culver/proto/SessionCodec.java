@@ -47,7 +47,7 @@ public final class SessionCodec {
                     message.setAccountId(IdCodec.encode(account)).setCredential(credential);
             case SessionFilter.OfDomains some -> message.setRange(encode(some.asRange()));
             case SessionFilter.Named(var session) -> message.setSession(session);
-            case SessionFilter.Range range -> message.setAll(true).setRange(encode(range));
+            case SessionFilter.Range range -> message.setRange(encode(range));
         }
         return message.build();
     }

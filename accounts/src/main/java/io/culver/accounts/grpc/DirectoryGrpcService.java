@@ -184,9 +184,8 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
     public void findRecipient(
             FindRecipientRequest request, StreamObserver<FindRecipientResponse> response) {
         LoginName address = NameCodec.loginName(request.getAddress());
-        // Front ends up to 0.4 do not say why they ask.
-        boolean mayDeliver = request.getForDelivery() || !request.getForLookup();
-        Optional<Recipient> exact = recipients.find(address, mayDeliver);
+
+        Optional<Recipient> exact = recipients.find(address, request.getForDelivery());
         boolean mayBeFolded =
                 request.getForLookup() && exact.map(Recipient::isCatchAll).orElse(true);
         Recipient recipient =
@@ -203,7 +202,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
                     .senders(address, recipient)
                     .values()
                     .forEach(it -> found.addSenders(it.value()));
-            // Front ends take an empty list for that of an earlier node.
+            // An address under which nobody may send is unknown to the MTA.
             if (found.getSendersCount() == 0 && !isSuspended && !recipient.isCatchAll()) {
                 throw recipients.unknown(false);
             }

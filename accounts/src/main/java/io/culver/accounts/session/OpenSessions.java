@@ -14,7 +14,7 @@ public interface OpenSessions {
 
     /**
      * Passes on all selected sessions, in no particular order. Returns the number of front ends
-     * that did not respond: those of version 0.1, and those that hang.
+     * that did not respond.
      */
     @CanIgnoreReturnValue
     int list(SessionFilter filter, Consumer<List<OpenSession>> sessions);

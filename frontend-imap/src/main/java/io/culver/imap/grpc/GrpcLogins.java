@@ -98,9 +98,7 @@ final class GrpcLogins {
     }
 
     private Account open(LoginRequest login, LogInResponse response, long began) {
-        if (!response.hasAccepted()) { // a node of 0.5 or 0.6 asks for Admission beside one of 0.2
-            throw new MailException(MailError.UNAVAILABLE, "A mailbox node is too old");
-        }
+
         AuthenticateResponse accepted = response.getAccepted();
         Identity identity = LoginCodec.decode(accepted);
         var granted =

@@ -17,7 +17,11 @@ import java.util.function.Supplier;
 /** Reads the status of an account's mailboxes. */
 record GrpcStatuses(AccountCalls account) {
     MailboxStatus of(MailboxName name) {
-        return account.view().show(MailboxCodec.decode(call(request(name)).getStatus()));
+        return account.view()
+                .show(
+                        MailboxCodec.decode(
+                                call(request().setName(account.view().toStored(name).value()))
+                                        .getStatus()));
     }
 
     /** Leaves out mailboxes that do not exist, or that the user may not read. */
@@ -31,16 +35,15 @@ record GrpcStatuses(AccountCalls account) {
     }
 
     private void addTo(Map<MailboxName, MailboxStatus> all, List<MailboxName> names) {
-        StatusRequest.Builder request = request(names.getFirst());
+        StatusRequest.Builder request = request();
         names.forEach(it -> request.addNames(account.view().toStored(it).value()));
         List<StatusResponse.Found> found =
                 ifReadable(() -> call(request)).map(StatusResponse::getFoundList).orElse(List.of());
-        for (int i = 0; i < names.size(); i++) {
-            MailboxName name = names.get(i);
-            if (found.isEmpty()) { // a node before 0.7 knows only one name
-                ifReadable(() -> of(name)).ifPresent(it -> all.put(name, it));
-            } else if (found.get(i).hasStatus()) {
-                all.put(name, account.view().show(MailboxCodec.decode(found.get(i).getStatus())));
+        for (int i = 0; i < found.size(); i++) {
+            if (found.get(i).hasStatus()) {
+                all.put(
+                        names.get(i),
+                        account.view().show(MailboxCodec.decode(found.get(i).getStatus())));
             }
         }
     }
@@ -54,10 +57,8 @@ record GrpcStatuses(AccountCalls account) {
         }
     }
 
-    private StatusRequest.Builder request(MailboxName name) {
-        return StatusRequest.newBuilder()
-                .setAccountId(account.id())
-                .setName(account.view().toStored(name).value());
+    private StatusRequest.Builder request() {
+        return StatusRequest.newBuilder().setAccountId(account.id());
     }
 
     private StatusResponse call(StatusRequest.Builder request) {

@@ -7,7 +7,7 @@ import java.util.SequencedMap;
 
 /**
  * The automatic replies that this process has begun lately. They keep a sender from getting several
- * while the account cannot remember one, or its node is one before 0.6. Thread-safe.
+ * while the account cannot remember one. Thread-safe.
  */
 final class RecentReplies {
     /** MTAs wait no longer for a delivery. Later ones find the reply in the account. */

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * Asks the mailbox service under which addresses a user may send. It is the question that an MTA
- * asks, so nodes of earlier versions answer it, too.
+ * asks.
  */
 record SenderCalls(Nodes nodes, Calls calls) {
     /**
@@ -42,10 +42,7 @@ record SenderCalls(Nodes nodes, Calls calls) {
         return login.get().filter(it -> senders.contains(it.value())).isPresent();
     }
 
-    /**
-     * The main login name of an account that gets the mail for this address. Nodes before 0.7 do
-     * not give that of a catch-all.
-     */
+    /** The main login name of an account that gets the mail for this address. */
     Optional<LoginName> loginOf(AccountId account, String address) {
         return nameOf(address)
                 .flatMap(it -> find(it, false))

@@ -74,10 +74,7 @@ public interface MailStore {
      */
     void remember(AccountId account, Map<String, Duration> seen);
 
-    /**
-     * The same for one id. Returns false if it is remembered already; a node before 0.6 never
-     * reports that.
-     */
+    /** The same for one id. Returns false if it is remembered already. */
     boolean rememberIfNew(AccountId account, String key, Duration time);
 
     /** Records that a message was not stored. Never fails. */

@@ -20,7 +20,7 @@ public sealed interface SessionFilter {
     record OfCredential(AccountId account, String credential) implements SessionFilter {}
 
     /**
-     * The sessions of the users in some domains. Front ends before 0.4 select none instead.
+     * The sessions of the users in some domains.
      *
      * @param withoutDomain whether users without a domain are selected, too
      */
@@ -32,7 +32,7 @@ public sealed interface SessionFilter {
             domains = Set.copyOf(domains);
         }
 
-        /** The same sessions, as version 0.4 selects them. */
+        /** The same sessions, in the form that is sent to front ends. */
         public Range asRange() {
             return new Range("", Integer.MAX_VALUE, domains, withoutDomain);
         }
@@ -42,8 +42,7 @@ public sealed interface SessionFilter {
     record Named(String session) implements SessionFilter {}
 
     /**
-     * The first sessions in the order of their names, for a page of a list. Front ends before 0.4
-     * select all instead.
+     * The first sessions in the order of their names, for a page of a list.
      *
      * @param from the lowest name
      * @param limit the most sessions of each front end

@@ -59,7 +59,10 @@ class SharedRowsTest {
                 Optional.empty(), accounts.caches().groupQuickly(new LoginName("eve@a.example")));
         DirectoryGrpc.newBlockingStub(world.second.forFrontEnds())
                 .findRecipient(
-                        FindRecipientRequest.newBuilder().setAddress(World.ADA.value()).build());
+                        FindRecipientRequest.newBuilder()
+                                .setAddress(World.ADA.value())
+                                .setForDelivery(true)
+                                .build());
         world.append(world.second, "INBOX", length);
     }
 

@@ -265,7 +265,7 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
                 new Request.SetMetadata(
                         AnnotationCodec.mailbox(request.getMailbox()),
                         AnnotationCodec.decodeChanges(request.getAnnotationsList()));
-        // Front ends before 0.7 pass marks on.
+        // Front ends refuse marks, too, but one that an attacker controls would not.
         if (CallOrigin.current() instanceof Origin.Login
                 && change.values().keySet().stream()
                         .anyMatch(MailboxesGrpcService::isOnlyForCulver)) {

@@ -5,7 +5,6 @@ import io.culver.proto.mailbox.v1.NameStoreResponse;
 import io.culver.proto.mailbox.v1.WeightsGrpc;
 import io.culver.proto.routing.Nodes;
 import io.culver.storage.StoreLayout;
-import io.grpc.Status;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -104,8 +103,7 @@ public final class SameStore {
     }
 
     private boolean isOther(NameStoreResponse theirs) {
-        return !theirs.getStore().equals(store)
-                || !(theirs.getRandomId().isEmpty() || theirs.getRandomId().equals(randomId));
+        return !theirs.getStore().equals(store) || !theirs.getRandomId().equals(randomId);
     }
 
     private Future<NameStoreResponse> ask(String node) {
@@ -114,15 +112,13 @@ public final class SameStore {
                 .nameStore(NameStoreRequest.getDefaultInstance());
     }
 
-    /** A node that fails to answer is asked again, unless it is too old to know the question. */
+    /** A node that fails to answer is asked again. */
     private Optional<NameStoreResponse> answerOf(String node, Future<NameStoreResponse> call)
             throws InterruptedException {
         try {
             return Optional.of(call.get());
-        } catch (ExecutionException failure) {
-            if (Status.fromThrowable(failure).getCode() != Status.Code.UNIMPLEMENTED) {
-                checked.remove(node);
-            }
+        } catch (ExecutionException _) {
+            checked.remove(node);
             return Optional.empty();
         }
     }

@@ -76,10 +76,10 @@ public final class SearchServiceClient implements TextSearch {
 
     /** Routes accounts by the names that these search nodes report. */
     public static NamedNodes named(Nodes search, Clock clock) {
-        return NamedNodes.of(search, SearchServiceClient::requestName, clock);
+        return NamedNodes.of(search, it -> identify(it).getName(), clock);
     }
 
-    /** The version of a search node; absent before 0.4, and if it does not answer. */
+    /** The version of a search node; absent if it does not answer. */
     public static Optional<Version> version(Channel node) {
         try {
             return VersionCodec.decode(identify(node).getVersion());
@@ -92,17 +92,6 @@ public final class SearchServiceClient implements TextSearch {
         return SearchGrpc.newBlockingStub(node)
                 .withDeadlineAfter(MailboxLimits.NOTICE_TIMEOUT)
                 .identify(IdentifyRequest.getDefaultInstance());
-    }
-
-    private static String requestName(Channel node) {
-        try {
-            return identify(node).getName();
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return ""; // a node of an earlier version
-            }
-            throw e;
-        }
     }
 
     @Override

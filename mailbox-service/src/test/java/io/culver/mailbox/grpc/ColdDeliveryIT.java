@@ -117,6 +117,7 @@ class ColdDeliveryIT {
                         .findRecipient(
                                 FindRecipientRequest.newBuilder()
                                         .setAddress("ada@example.org")
+                                        .setForDelivery(true)
                                         .build());
         assertEquals(node.account, found.getAccountId());
         byte[] mail = RunningService.mail("two");

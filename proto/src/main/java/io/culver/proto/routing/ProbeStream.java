@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Probes one node while it is connected. Confined to the channel's synchronization context, except
  * for the responses.
- *
- * <p>A node before 0.7 ends each stream at once, as it lacks the service. That shows its delay,
- * too.
  */
 final class ProbeStream {
     /** A response that is older says nothing about the present. */

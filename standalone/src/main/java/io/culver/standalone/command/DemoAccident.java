@@ -66,7 +66,7 @@ public record DemoAccident(AdministrationClient client, LoginName login) {
 
     private static boolean isOpen(TimelineRow row) {
         return row.kind() == TimelineRow.Kind.DELETED
-                && row.offered() == TimelineRow.Offer.UNDO
+                && row.offer() == TimelineRow.Offer.UNDO
                 && row.by().program().equals(Optional.of("name=" + PHONE));
     }
 }

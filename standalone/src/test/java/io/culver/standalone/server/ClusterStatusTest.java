@@ -89,7 +89,7 @@ class ClusterStatusTest {
             assertFalse(state.get().oneProcess());
             assertEquals(List.of("mailbox"), roles(client));
             assertTrue(
-                    state.get().health().orElseThrow().faults().stream()
+                    state.get().health().faults().stream()
                             .anyMatch(it -> it.part().equals("search")));
         }
     }

@@ -23,7 +23,6 @@ import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.OperationType;
 import io.culver.node.frame.api.Right;
 import io.culver.node.frame.grpc.OperationsClient;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -198,18 +197,6 @@ public final class Visit {
     @CanIgnoreReturnValue
     public <R extends Record> R run(Operation<?, R> operation) {
         return client.run(operation);
-    }
-
-    /** Empty if the mailbox node is of an earlier version, which lacks the operation. */
-    public <R extends Record> Optional<R> runIfKnown(Operation<?, R> operation) {
-        try {
-            return Optional.of(run(operation));
-        } catch (RuntimeException e) {
-            if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-            return Optional.empty();
-        }
     }
 
     /** For logins: a token that has ended would fail the call. */

@@ -48,8 +48,7 @@ final class AccountPage {
                         "account",
                         account,
                         "servers",
-                        visit.runIfKnown(new ShowServers(name.value()))
-                                .flatMap(ShowServers.Shown::servers),
+                        visit.run(new ShowServers(name.value())).servers(),
                         "factor",
                         visit.run(new ShowSecondFactor(name)),
                         "demands",

@@ -23,10 +23,7 @@ final class ClusterPage {
         return draw(visit, visit.run(new ShowCluster()), site(visit));
     }
 
-    /**
-     * Absent without a standby. The page is needed most while the store is away, or the node is of
-     * an earlier version.
-     */
+    /** Absent without a standby. The page is needed most while the store is away. */
     static Optional<SiteStatus> site(Visit visit) {
         return status(visit).filter(it -> it.standby().isPresent());
     }
@@ -40,22 +37,10 @@ final class ClusterPage {
     }
 
     static Response draw(Visit visit, ClusterState cluster, Optional<SiteStatus> site) {
-        return visit.show(
-                "cluster", Map.of("cluster", cluster, "site", site, "isWell", isWell(cluster)));
+        return visit.show("cluster", Map.of("cluster", cluster, "site", site));
     }
 
     static boolean isWell(ClusterState cluster) {
-        if (cluster.health().isPresent()) {
-            return cluster.health().get().faults().isEmpty()
-                    && cluster.health().get().symptoms().isEmpty();
-        }
-        // A node of an earlier version has answered.
-        return cluster.frontEnds().stream().allMatch(ClusterState.FrontEnd::responds)
-                && cluster.mailboxNodes().stream()
-                        .noneMatch(it -> it.state() == ClusterState.Readiness.DOWN)
-                && cluster.searchNodes().stream().allMatch(ClusterState.SearchNode::ready)
-                && cluster.store().responds()
-                && cluster.store().nodes().stream().allMatch(ClusterState.StoreNode::up)
-                && cluster.bucket().flatMap(ClusterState.BucketState::trouble).isEmpty();
+        return cluster.health().faults().isEmpty() && cluster.health().symptoms().isEmpty();
     }
 }

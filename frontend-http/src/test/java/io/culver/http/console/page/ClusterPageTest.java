@@ -126,7 +126,7 @@ class ClusterPageTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                Optional.of(DEGRADED)));
+                                DEGRADED));
         for (String part :
                 List.of(
                         "DEGRADED: users are served",

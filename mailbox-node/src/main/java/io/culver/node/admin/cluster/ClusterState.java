@@ -17,7 +17,6 @@ import java.util.Optional;
  * @param version that of the node which has made this report
  * @param copySince when this store was restored from a backup, until it is declared the original
  * @param lastBackup when it began; absent before the first one
- * @param health absent before 0.6
  */
 public record ClusterState(
         boolean oneProcess,
@@ -30,7 +29,7 @@ public record ClusterState(
         Optional<Version> version,
         Optional<Instant> copySince,
         Optional<Instant> lastBackup,
-        Optional<Health> health) {
+        Health health) {
     public enum Readiness {
         READY,
         JOINING,

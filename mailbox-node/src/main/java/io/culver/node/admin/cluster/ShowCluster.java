@@ -73,7 +73,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                 Optional.of(Version.OWN),
                 tasks.flatMap(_ -> on.topic().copy().since()),
                 tasks.flatMap(_ -> on.topic().lastBackup().get()),
-                Optional.of(health));
+                health);
     }
 
     private static List<ClusterState.MailboxNode> mailboxNodes(Ring ring, Call<ClusterTopic> on) {
@@ -183,7 +183,9 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                         out.line(
                                 "copy of a backup since %s: %s",
                                 it.truncatedTo(ChronoUnit.SECONDS), StoreCopy.CONSEQUENCE));
-        state.health().filter(_ -> !state.oneProcess()).ifPresent(it -> printHealth(it, out));
+        if (!state.oneProcess()) {
+            printHealth(state.health(), out);
+        }
     }
 
     private static void printHealth(Health health, Output out) {
@@ -195,14 +197,14 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
     /** In lines of their own, as programs read the others. */
     private static void printVersions(ClusterState state, Output out) {
         state.version().ifPresent(it -> out.line("version of this node: %s", it));
-        if (state.oneProcess() || state.version().isEmpty()) {
+        if (state.oneProcess()) {
             return;
         }
         BiConsumer<String, Optional<Version>> line =
                 (process, version) ->
                         out.line(
                                 "version of %s: %s",
-                                process, version.map(Version::toString).orElse("before 0.4"));
+                                process, version.map(Version::toString).orElse("unknown"));
         state.mailboxNodes().stream()
                 .filter(it -> !it.answering() && it.state() != ClusterState.Readiness.DOWN)
                 .forEach(it -> line.accept("mailbox node " + it.name(), it.version()));

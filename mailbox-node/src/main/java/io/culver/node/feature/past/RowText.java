@@ -15,12 +15,11 @@ final class RowText {
 
     static List<String> lines(TimelineRow row) {
         List<String> lines = new ArrayList<>();
-        // A node of version 0.4, whose rows have no offer, takes only whole ids.
-        boolean isShort = row.owner().isEmpty() && row.offer().isPresent();
+
         lines.add(
                 "%s  %s  %s"
                         .formatted(
-                                isShort ? row.id().shortForm() : row.id(),
+                                row.owner().isEmpty() ? row.id().shortForm() : row.id(),
                                 row.time().truncatedTo(ChronoUnit.SECONDS),
                                 sentence(row)));
         details(row).stream()
@@ -54,7 +53,7 @@ final class RowText {
         row.copies().forEach(it -> details.add(it.text()));
         row.result().ifPresent(it -> details.add(result(row, it)));
         details.add(
-                switch (row.offered()) {
+                switch (row.offer()) {
                     case UNDO -> "";
                     case ASK -> "undoing this removes mail";
                     case NONE -> row.result().isPresent() ? "" : "nothing is left to undo";

@@ -27,7 +27,6 @@ import java.util.Optional;
  * @param missing messages that are lost and not back, as {@code account missing} counts them
  * @param subjects of a few messages, if the caller may see them
  * @param result what undos of this row have done so far
- * @param offer absent from nodes of version 0.4
  */
 public record TimelineRow(
         RowId id,
@@ -49,7 +48,7 @@ public record TimelineRow(
         Optional<Long> missing,
         List<PrivateText> subjects,
         Optional<Result> result,
-        Optional<Offer> offer) {
+        Offer offer) {
     /** As {@link Burst.Kind}. */
     public enum Kind {
         DELETED,
@@ -86,11 +85,6 @@ public record TimelineRow(
         ASK,
         /** Nothing is left to take back. */
         NONE
-    }
-
-    /** The offer, also for a row from a node of version 0.4. */
-    public Offer offered() {
-        return offer.orElse(undone ? Offer.NONE : id.mayRemove() ? Offer.ASK : Offer.UNDO);
     }
 
     TimelineRow with(List<PrivateText> some) {

@@ -179,7 +179,7 @@ record TimelineView(
                         ifAny(present.missing(row).intersect(emails).size()),
                         List.of(),
                         row.result().map(it -> result(source, it)),
-                        Optional.of(offer(present, row, emails)));
+                        offer(present, row, emails));
         return new Draft(shown, source.account(), emails.highest(TimelineLimits.SUBJECTS));
     }
 

@@ -49,7 +49,7 @@ public final class TimeLimit {
         this.isCallerGone = isCallerGone;
     }
 
-    /** For the current call. Requests of versions before 0.6 have no limit. */
+    /** For the current call. A request may have no limit. */
     static TimeLimit of(RunRequest request, Operation<?, ?> operation, Clock clock) {
         Description description = OperationType.of(operation).description();
         boolean isLong =
