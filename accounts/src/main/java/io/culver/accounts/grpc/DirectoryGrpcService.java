@@ -235,7 +235,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
             streaming.answer(responses, this::sendAll);
             return;
         }
-        var found = AccountIdsResponse.newBuilder().setOnlyRequested(true);
+        var found = AccountIdsResponse.newBuilder();
         accounts.existing(request.getAmongList().stream().map(IdCodec::accountId).toList())
                 .forEach(it -> found.addAccountIds(IdCodec.encode(it)));
         Unary.answer(responses, found.build());

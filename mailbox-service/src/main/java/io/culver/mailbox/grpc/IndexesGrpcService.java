@@ -65,8 +65,7 @@ public final class IndexesGrpcService extends IndexesGrpc.IndexesImplBase {
                 copies.plan(
                         IdCodec.accountId(request.getAccountId()),
                         version(request.getVersion()),
-                        sizes,
-                        request.getAllowsBucket());
+                        sizes);
         var answer = PlanIndexResponse.newBuilder();
         plan.ifPresent(it -> {
             answer.setVersion(IdCodec.encode(it.version()));
@@ -78,7 +77,7 @@ public final class IndexesGrpcService extends IndexesGrpc.IndexesImplBase {
     @Override
     public void write(WriteIndexRequest request, StreamObserver<WriteIndexResponse> response) {
         copies.write(
-                account(request.getAccountId()),
+                IdCodec.accountId(request.getAccountId()),
                 IdCodec.blobId(request.getBlobId()),
                 request.getOffset(),
                 OctetsCodec.decode(request.getOctets()));
@@ -101,28 +100,22 @@ public final class IndexesGrpcService extends IndexesGrpc.IndexesImplBase {
     public void read(ReadIndexRequest request, StreamObserver<ReadIndexResponse> responses) {
         BlobId blob = IdCodec.blobId(request.getBlobId());
         DataSize size = NumberCodec.size(request.getOctets());
-        Optional<AccountId> account = account(request.getAccountId());
+        AccountId account = IdCodec.accountId(request.getAccountId());
         streaming.answer(
                 responses,
                 out -> {
                     if (request.hasChunkOffset()) {
                         Octets chunk =
                                 copies.readChunk(account, blob, size, request.getChunkOffset());
-                        out.accept(response(chunk).setIsRequestedChunk(true).build());
+                        out.accept(response(chunk));
                     } else {
-                        copies.read(
-                                account, blob, size, piece -> out.accept(response(piece).build()));
+                        copies.read(account, blob, size, piece -> out.accept(response(piece)));
                     }
                 });
     }
 
-    /** Search nodes of earlier versions name none. */
-    private static Optional<AccountId> account(ByteString id) {
-        return id.isEmpty() ? Optional.empty() : Optional.of(IdCodec.accountId(id));
-    }
-
-    private static ReadIndexResponse.Builder response(Octets piece) {
-        return ReadIndexResponse.newBuilder().setOctets(OctetsCodec.encode(piece));
+    private static ReadIndexResponse response(Octets piece) {
+        return ReadIndexResponse.newBuilder().setOctets(OctetsCodec.encode(piece)).build();
     }
 
     @Override

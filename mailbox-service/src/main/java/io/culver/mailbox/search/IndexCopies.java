@@ -78,17 +78,14 @@ public final class IndexCopies {
     /**
      * Allocates blobs for files of these sizes. Empty if the manifest has another version. Can fail
      * with {@code LIMIT}.
-     *
-     * @param allowsBucket whether the caller names the account when it writes and reads
      */
-    public Optional<Plan> plan(
-            AccountId account, Optional<UUID> version, List<DataSize> sizes, boolean allowsBucket) {
+    public Optional<Plan> plan(AccountId account, Optional<UUID> version, List<DataSize> sizes) {
         Optional<Stored> stored = read(account);
         if (!version.equals(stored.map(Stored::version))) {
             return Optional.empty();
         }
         StoredIndex index = stored.map(Stored::index).orElse(StoredIndex.EMPTY);
-        List<StoredIndex.Blob> blobs = sizes.stream().map(it -> newBlob(it, allowsBucket)).toList();
+        List<StoredIndex.Blob> blobs = sizes.stream().map(this::newBlob).toList();
         Instant now = clock.instant();
         StoredIndex next = index.planning(blobs, now, now.minus(MailboxLimits.INDEX_UPLOAD));
         if (next.blobs().size() > MailboxLimits.INDEX_FILES) {
@@ -98,15 +95,15 @@ public final class IndexCopies {
                 .map(it -> new Plan(it, blobs.stream().map(StoredIndex.Blob::id).toList()));
     }
 
-    private StoredIndex.Blob newBlob(DataSize size, boolean allowsBucket) {
+    private StoredIndex.Blob newBlob(DataSize size) {
         if (size.compareTo(MailboxLimits.INDEX_FILE) > 0) {
             throw MailboxLimit.INDEX_FILE.refusal();
         }
-        return new StoredIndex.Blob(files.allocate(newId(), size, allowsBucket), size);
+        return new StoredIndex.Blob(files.allocate(newId(), size), size);
     }
 
     /** Writes a piece of an allocated blob. Fails with {@code INVALID} if it is too large. */
-    public void write(Optional<AccountId> account, BlobId blob, long offset, Octets piece) {
+    public void write(AccountId account, BlobId blob, long offset, Octets piece) {
         if (piece.size() > MailboxLimits.INDEX_PIECE
                 || offset > MailboxLimits.INDEX_FILE.octets()) {
             throw new MailException(MailError.INVALID, "A piece is too large");
@@ -135,13 +132,12 @@ public final class IndexCopies {
      * Reads a file. Fails with {@code NO_SUCH_MESSAGE} if it was deleted; {@code CORRUPTION} if it
      * is damaged.
      */
-    public void read(
-            Optional<AccountId> account, BlobId blob, DataSize size, Consumer<Octets> sink) {
+    public void read(AccountId account, BlobId blob, DataSize size, Consumer<Octets> sink) {
         files.read(account, blob, checked(size), sink);
     }
 
     /** Reads the chunk of a file that begins at an offset. Fails like {@link #read}. */
-    public Octets readChunk(Optional<AccountId> account, BlobId blob, DataSize size, long offset) {
+    public Octets readChunk(AccountId account, BlobId blob, DataSize size, long offset) {
         return files.readChunk(account, blob, checked(size), offset);
     }
 

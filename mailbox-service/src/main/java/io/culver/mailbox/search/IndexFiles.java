@@ -1,7 +1,6 @@
 package io.culver.mailbox.search;
 
 import io.culver.mailbox.ingest.FileChunks;
-import io.culver.mailbox.store.Encryption;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
@@ -30,9 +29,9 @@ public final class IndexFiles {
     }
 
     /** The id for a new file. */
-    BlobId allocate(UUID random, DataSize size, boolean allowsBucket) {
+    BlobId allocate(UUID random, DataSize size) {
         long high = random.getMostSignificantBits();
-        if (allowsBucket && bucket.filter(it -> it.takes(size)).isPresent()) {
+        if (bucket.filter(it -> it.takes(size)).isPresent()) {
             high = IN_BUCKET << Integer.SIZE | high >>> Integer.SIZE;
         } else if (high >>> Integer.SIZE == IN_BUCKET) {
             high = ~high;
@@ -45,45 +44,32 @@ public final class IndexFiles {
         return blob.value().getMostSignificantBits() >>> Integer.SIZE == IN_BUCKET;
     }
 
-    private Optional<LargeFiles> bucketOf(Optional<AccountId> account, BlobId blob) {
-        return bucket.filter(_ -> account.isPresent() && isInBucket(blob));
+    private Optional<LargeFiles> bucketOf(BlobId blob) {
+        return bucket.filter(_ -> isInBucket(blob));
     }
 
-    /**
-     * Whose key encrypts a file in the store. Search nodes of the first releases name no account.
-     */
-    private static AccountId owner(Optional<AccountId> account) {
-        return account.orElse(Encryption.INSTALLATION);
-    }
-
-    void write(Optional<AccountId> account, BlobId blob, long offset, Octets piece) {
-        bucketOf(account, blob)
+    void write(AccountId account, BlobId blob, long offset, Octets piece) {
+        bucketOf(blob)
                 .ifPresentOrElse(
-                        it -> it.write(account.orElseThrow(), blob, offset, piece),
-                        () -> store.write(owner(account), blob, offset, piece));
+                        it -> it.write(account, blob, offset, piece),
+                        () -> store.write(account, blob, offset, piece));
     }
 
-    void read(Optional<AccountId> account, BlobId blob, DataSize size, Consumer<Octets> sink) {
-        bucketOf(account, blob)
+    void read(AccountId account, BlobId blob, DataSize size, Consumer<Octets> sink) {
+        bucketOf(blob)
                 .ifPresentOrElse(
-                        it ->
-                                it.read(
-                                        account.orElseThrow(),
-                                        blob,
-                                        size,
-                                        new Span(0, size.octets()),
-                                        sink),
-                        () -> store.read(owner(account), blob, size, sink));
+                        it -> it.read(account, blob, size, new Span(0, size.octets()), sink),
+                        () -> store.read(account, blob, size, sink));
     }
 
-    Octets readChunk(Optional<AccountId> account, BlobId blob, DataSize size, long offset) {
-        Optional<LargeFiles> large = bucketOf(account, blob);
+    Octets readChunk(AccountId account, BlobId blob, DataSize size, long offset) {
+        Optional<LargeFiles> large = bucketOf(blob);
         if (large.isEmpty()) {
-            return store.readChunk(owner(account), blob, size, offset);
+            return store.readChunk(account, blob, size, offset);
         }
         FileChunks.requireChunkAt(size, offset);
         List<Octets> chunks = new ArrayList<>();
-        large.get().read(account.orElseThrow(), blob, size, new Span(offset, 1), chunks::add);
+        large.get().read(account, blob, size, new Span(offset, 1), chunks::add);
         return chunks.getFirst();
     }
 

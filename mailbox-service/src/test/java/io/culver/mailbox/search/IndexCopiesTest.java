@@ -98,8 +98,7 @@ class IndexCopiesTest {
     void refusesAnOutdatedVersion() {
         IndexCopies.Plan one = plan(Optional.empty());
         assertEquals(
-                Optional.empty(),
-                copies.plan(ANNE, Optional.empty(), List.of(new DataSize(SIZE)), true));
+                Optional.empty(), copies.plan(ANNE, Optional.empty(), List.of(new DataSize(SIZE))));
         IndexCopies.Plan other = plan(copies.find(ANNE).version());
         IndexFile late = write("a", one, 1);
         assertEquals(Optional.empty(), copies.install(ANNE, one.version(), copy(late)));
@@ -174,13 +173,9 @@ class IndexCopiesTest {
         BlobId blob = plan(Optional.empty()).blobs().getFirst();
         byte[] tooLarge = new byte[MailboxLimits.INDEX_PIECE + 1];
         for (long offset : new long[] {-1, 1, MailboxLimits.CHUNK_OCTETS + 1L}) {
-            assertThrows(
-                    MailException.class,
-                    () -> copies.write(Optional.empty(), blob, offset, octets(1)));
+            assertThrows(MailException.class, () -> copies.write(ANNE, blob, offset, octets(1)));
         }
-        assertThrows(
-                MailException.class,
-                () -> copies.write(Optional.empty(), blob, 0, Octets.wrap(tooLarge)));
+        assertThrows(MailException.class, () -> copies.write(ANNE, blob, 0, Octets.wrap(tooLarge)));
         assertEquals(Set.of(), blobs.held());
     }
 
@@ -189,12 +184,10 @@ class IndexCopiesTest {
         List<DataSize> sizes = Collections.nCopies(MailboxLimits.INDEX_FILES + 1, new DataSize(1));
         assertEquals(
                 MailError.LIMIT,
-                assertThrows(
-                                MailException.class,
-                                () -> copies.plan(ANNE, Optional.empty(), sizes, true))
+                assertThrows(MailException.class, () -> copies.plan(ANNE, Optional.empty(), sizes))
                         .error());
         List<DataSize> most = sizes.subList(1, sizes.size());
-        assertTrue(copies.plan(ANNE, Optional.empty(), most, true).isPresent());
+        assertTrue(copies.plan(ANNE, Optional.empty(), most).isPresent());
     }
 
     /** Records the requests to purge, and does nothing. */
@@ -324,12 +317,12 @@ class IndexCopiesTest {
     }
 
     private IndexCopies.Plan plan(Optional<UUID> version) {
-        return copies.plan(ANNE, version, List.of(new DataSize(SIZE)), true).orElseThrow();
+        return copies.plan(ANNE, version, List.of(new DataSize(SIZE))).orElseThrow();
     }
 
     private IndexFile write(String name, IndexCopies.Plan plan, int seed) {
         BlobId blob = plan.blobs().getFirst();
-        copies.write(Optional.empty(), blob, 0, octets(seed));
+        copies.write(ANNE, blob, 0, octets(seed));
         return new IndexFile(name, new DataSize(SIZE), Octets.wrap(new byte[] {(byte) seed}), blob);
     }
 
@@ -340,7 +333,7 @@ class IndexCopiesTest {
     private Octets read(IndexFile file) {
         var out = new ByteArrayOutputStream();
         copies.read(
-                Optional.empty(),
+                ANNE,
                 file.blob(),
                 file.size(),
                 piece -> {
@@ -390,9 +383,7 @@ class IndexCopiesTest {
 
     private void installPurged() {
         UUID version =
-                copies.plan(ANNE, copies.find(ANNE).version(), List.of(), true)
-                        .orElseThrow()
-                        .version();
+                copies.plan(ANNE, copies.find(ANNE).version(), List.of()).orElseThrow().version();
         assertTrue(
                 copies.install(
                                 ANNE,

@@ -83,7 +83,7 @@ class GrpcAccountFeedTest {
             out.onError(Status.UNAVAILABLE.asException());
             return;
         }
-        var response = AccountIdsResponse.newBuilder().setOnlyRequested(true);
+        var response = AccountIdsResponse.newBuilder();
         STORED.stream()
                 .map(IdCodec::encode)
                 .filter(among::contains)

@@ -31,7 +31,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -159,10 +158,7 @@ public final class Traces {
                     copies.find(account).copy().map(IndexCopy::files).orElse(List.of())) {
                 var octets = new ByteArrayOutputStream();
                 copies.read(
-                        Optional.of(account),
-                        file.blob(),
-                        file.size(),
-                        it -> octets.writeBytes(it.toArray()));
+                        account, file.blob(), file.size(), it -> octets.writeBytes(it.toArray()));
                 in("copy", octets.toByteArray());
                 try (IndexOutput out = files.createOutput(file.name(), IOContext.DEFAULT)) {
                     out.writeBytes(octets.toByteArray(), octets.size());

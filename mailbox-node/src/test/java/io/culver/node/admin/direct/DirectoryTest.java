@@ -348,7 +348,6 @@ class DirectoryTest {
         var request = AccountIdsRequest.newBuilder().addAllAmong(List.of(unknown, deleted, frozen));
         var response = running.directory().accountIds(request.build()).next();
         assertEquals(List.of(frozen), response.getAccountIdsList());
-        assertTrue(response.getOnlyRequested());
 
         request.addAllAmong(Collections.nCopies(1_000, unknown));
         assertEquals(

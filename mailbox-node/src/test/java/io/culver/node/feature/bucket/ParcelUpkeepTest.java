@@ -12,7 +12,6 @@ import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.IndexFiles;
 import io.culver.mailbox.store.ParcelRows;
-import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
@@ -185,15 +184,15 @@ class ParcelUpkeepTest extends MovingNode {
                         random);
         byte[] file = "lucene".repeat(400_000).getBytes(StandardCharsets.US_ASCII);
         var size = new DataSize(file.length);
-        Optional<AccountId> account = Optional.of(ACCOUNT);
+
         List<BlobId> blobs =
-                copies.plan(ACCOUNT, Optional.empty(), List.of(size, new DataSize(10)), true)
+                copies.plan(ACCOUNT, Optional.empty(), List.of(size, new DataSize(10)))
                         .orElseThrow()
                         .blobs();
-        copies.write(account, blobs.getLast(), 0, Octets.wrap(new byte[10]));
+        copies.write(ACCOUNT, blobs.getLast(), 0, Octets.wrap(new byte[10]));
         for (int at = 0; at < file.length; at += 1 << 20) {
             copies.write(
-                    account,
+                    ACCOUNT,
                     blobs.getFirst(),
                     at,
                     Octets.wrap(
@@ -209,19 +208,15 @@ class ParcelUpkeepTest extends MovingNode {
         mail.indexFiles.add(blobs.getFirst().value());
         pass(70);
         var read = new ByteArrayOutputStream();
-        copies.read(account, blobs.getFirst(), size, it -> read.writeBytes(it.shared()));
+        copies.read(ACCOUNT, blobs.getFirst(), size, it -> read.writeBytes(it.shared()));
         assertArrayEquals(file, read.toByteArray());
         assertArrayEquals(
                 Arrays.copyOfRange(file, 18 << 17, file.length),
-                copies.readChunk(account, blobs.getFirst(), size, 18 << 17).shared());
-        assertEquals(
-                MailError.NO_SUCH_MESSAGE,
-                assertThrows(
-                                MailException.class,
-                                () ->
-                                        copies.read(
-                                                Optional.empty(), blobs.getFirst(), size, _ -> {}))
-                        .error());
+                copies.readChunk(ACCOUNT, blobs.getFirst(), size, 18 << 17).shared());
+        assertThrows(
+                MailException.class,
+                () -> store.blobs().get(ACCOUNT, blobs.getFirst(), 0),
+                "the file is only in the bucket");
         mail.indexFiles.clear();
         pass(70);
         assertEquals(List.of(), parcels(first));

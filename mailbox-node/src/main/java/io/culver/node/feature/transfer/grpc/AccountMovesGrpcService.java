@@ -102,7 +102,6 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
                         WriteAccountResponse.newBuilder()
                                 .addAllDropped(writer.finish())
                                 .addAllKept(writer.kept())
-                                .setTakesRows(true)
                                 .build(),
                 response);
     }
