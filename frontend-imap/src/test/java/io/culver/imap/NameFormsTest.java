@@ -127,7 +127,7 @@ class NameFormsTest {
     @Test
     void withoutTheFormInItsResponseALoginCostsOneMoreCallAndFailsWithoutItsResponse() {
         try (var host = new CulverHost(NameForm.STANDARD)) {
-            host.node().calls().actAsEarlierVersion(true);
+            host.node().calls().declineShortcuts(true);
             var _ = newUser(host, Optional.of(COURIER));
             eventually(() -> host.answered(MailboxesGrpc.getMetadataMethod()) == 1);
 

@@ -48,7 +48,7 @@ class CallsForItemsTest {
 
     @AfterEach
     void disconnect() {
-        CALLS.actAsEarlierVersion(false);
+        CALLS.declineShortcuts(false);
         clients.forEach(ImapClient::close);
     }
 
@@ -165,7 +165,7 @@ class CallsForItemsTest {
 
         assertEquals(List.of("Fetch"), calls(user, fetch));
         List<String> lines = lines(user, fetch);
-        CALLS.actAsEarlierVersion(true);
+        CALLS.declineShortcuts(true);
         assertEquals(lines(user, fetch), lines);
     }
 
@@ -179,7 +179,7 @@ class CallsForItemsTest {
 
         assertEquals(List.of("Fetch"), calls(user, fetch));
         List<String> lines = lines(user, fetch);
-        CALLS.actAsEarlierVersion(true);
+        CALLS.declineShortcuts(true);
         assertEquals(lines(user, fetch), lines);
     }
 
@@ -194,7 +194,7 @@ class CallsForItemsTest {
     }
 
     @Test
-    void anEarlierNodeGivesTheSameStatuses() {
+    void statusesBeyondOneCallAreThoseOfSingleCommands() {
         int folders = FrontendLimits.STATUSES + 1;
         ImapClient user = userWith(1);
         IntStream.range(1, folders).forEach(it -> user.command("CREATE F" + it).orThrow());
@@ -202,8 +202,10 @@ class CallsForItemsTest {
         // With INBOX and Team, but not Board.
         assertEquals(folders + 2, lines.stream().filter(it -> it.startsWith("* STATUS")).count());
 
-        CALLS.actAsEarlierVersion(true);
-        assertEquals(lines, lines(user, LIST_STATUS));
+        for (String name : List.of("INBOX", "F1", "F" + (folders - 1))) {
+            String single = lines(user, "STATUS " + name + " (MESSAGES UNSEEN)").getFirst();
+            assertTrue(lines.contains(single), single);
+        }
     }
 
     private static List<String> lines(ImapClient user, String command) {

@@ -43,7 +43,7 @@ class ChangeCallsTest {
 
     @AfterEach
     void disconnect() {
-        CALLS.actAsEarlierVersion(false);
+        CALLS.declineShortcuts(false);
         clients.forEach(ImapClient::close);
     }
 
@@ -90,16 +90,16 @@ class ChangeCallsTest {
         "IMAP4rev2,true"
     })
     @Tag("slow")
-    void oneCallGivesTheResponsesOfAnEarlierNode(String enabled, boolean hasRival) {
+    void oneCallGivesTheResponsesOfSeparateCalls(String enabled, boolean hasRival) {
         List<String> lines = new ArrayList<>();
         List<String> calls = runAll(enabled, hasRival, lines);
-        CALLS.actAsEarlierVersion(true);
-        List<String> earlierLines = new ArrayList<>();
-        List<String> earlierCalls = runAll(enabled, hasRival, earlierLines);
+        CALLS.declineShortcuts(true);
+        List<String> separateLines = new ArrayList<>();
+        List<String> separateCalls = runAll(enabled, hasRival, separateLines);
 
         assertEquals(COMMANDS.size(), calls.size(), calls::toString);
-        assertTrue(earlierCalls.containsAll(List.of("Fetch", "Since")));
-        assertEquals(earlierLines, lines);
+        assertTrue(separateCalls.containsAll(List.of("Fetch", "Since")));
+        assertEquals(separateLines, lines);
     }
 
     private List<String> runAll(String enabled, boolean hasRival, List<String> lines) {

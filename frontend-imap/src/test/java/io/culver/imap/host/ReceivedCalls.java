@@ -5,7 +5,6 @@ import io.culver.proto.mailbox.v1.ExpungeRequest;
 import io.culver.proto.mailbox.v1.FetchRequest;
 import io.culver.proto.mailbox.v1.LogInRequest;
 import io.culver.proto.mailbox.v1.ReadRequest;
-import io.culver.proto.mailbox.v1.StatusRequest;
 import io.culver.proto.mailbox.v1.StoreRequest;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -18,18 +17,18 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Records the calls for sessions as they begin, and can drop the fields that version 0.4 does not
- * know.
+ * Records the calls for sessions as they begin, and can decline the shortcuts that they ask for, as
+ * a node does if the answer is large or not in memory.
  */
 public final class ReceivedCalls implements ServerInterceptor {
     private static final Set<String> BACKGROUND =
             Set.of("Watch", "Follow", "Renew", "AccountIds", "Contents", "Losses");
 
     private volatile Optional<List<String>> recorded = Optional.empty();
-    private volatile boolean isEarlier;
+    private volatile boolean isDeclining;
 
-    public void actAsEarlierVersion(boolean earlier) {
-        isEarlier = earlier;
+    public void declineShortcuts(boolean declines) {
+        isDeclining = declines;
     }
 
     /** The names of the methods that are called during this work. */
@@ -50,12 +49,12 @@ public final class ReceivedCalls implements ServerInterceptor {
             @Override
             @SuppressWarnings("unchecked") // the type stays the same
             public void onMessage(Q request) {
-                super.onMessage(isEarlier ? (Q) earlier(request) : request);
+                super.onMessage(isDeclining ? (Q) withoutShortcuts(request) : request);
             }
         };
     }
 
-    private static Object earlier(Object request) {
+    private static Object withoutShortcuts(Object request) {
         return switch (request) {
             case StoreRequest it -> it.toBuilder().clearCatchUp().clearRows().clearSilent().build();
             case ExpungeRequest it -> it.toBuilder().clearCatchUp().build();
@@ -63,7 +62,7 @@ public final class ReceivedCalls implements ServerInterceptor {
                     it.toBuilder().setStart(it.getStart().toBuilder().clearCatchUp()).build();
             case FetchRequest it -> it.toBuilder().clearTakesChunks().clearExcerpt().build();
             case ReadRequest it -> it.toBuilder().clearTakesChunks().build();
-            case StatusRequest it -> it.toBuilder().clearNames().build();
+
             case LogInRequest it -> it.toBuilder().clearNameForm().build();
             default -> request;
         };
