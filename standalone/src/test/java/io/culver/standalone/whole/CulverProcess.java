@@ -168,7 +168,7 @@ public final class CulverProcess implements AutoCloseable {
     }
 
     /** Ends the process by SIGKILL. */
-    void kill() throws InterruptedException {
+    public void kill() throws InterruptedException {
         process.destroyForcibly();
         process.waitFor();
     }
