@@ -17,7 +17,7 @@ public enum Release {
     V0_8(0, 8);
 
     /** The oldest release whose mailbox nodes work beside this one. Raise it with each release. */
-    public static final Release OLDEST_NEIGHBOUR = V0_5;
+    public static final Release OLDEST_NEIGHBOUR = V0_7;
 
     private final int major;
     private final int minor;

@@ -4,6 +4,7 @@ import io.culver.mailbox.handover.AccountsInUse;
 import io.culver.mailbox.handover.OwnWeight;
 import io.culver.mailbox.handover.Roster;
 import io.culver.model.AccountId;
+import io.culver.model.Release;
 import io.culver.proto.IdCodec;
 import io.culver.proto.VersionCodec;
 import io.culver.proto.client.CallLimits;
@@ -15,7 +16,6 @@ import io.culver.proto.mailbox.v1.ListMovingRequest;
 import io.culver.proto.mailbox.v1.ListMovingResponse;
 import io.culver.proto.mailbox.v1.NameStoreRequest;
 import io.culver.proto.mailbox.v1.NameStoreResponse;
-import io.culver.proto.mailbox.v1.NodeNames;
 import io.culver.proto.mailbox.v1.NodeWeight;
 import io.culver.proto.mailbox.v1.PreloadRequest;
 import io.culver.proto.mailbox.v1.PreloadResponse;
@@ -61,8 +61,6 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
         this.weight = weight;
         this.accounts = accounts;
         this.ring = ring;
-        ring.listenToTooOld(weight::repeat);
-        ring.listen(weight::repeat);
     }
 
     /** The service, which knows the connection of each call. */
@@ -83,17 +81,15 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
     }
 
     /** Needs no flow control: a node sends about 100 small messages when it joins or stops. */
-    private record Follower(StreamObserver<NodeWeight> responses, Ring ring)
-            implements OwnWeight.Follower {
+    private record Follower(StreamObserver<NodeWeight> responses) implements OwnWeight.Follower {
         @Override
         public void changed(Weight weight) {
             responses.onNext(
                     NodeWeight.newBuilder()
                             .setPercent(weight.percent())
-                            .setLeaving(weight.isLeaving() || weight.isPassedOver())
+                            .setLeaving(weight.isLeaving())
                             .setWithdrawn(weight.isPassedOver())
-                            .addAllTooOld(ring.tooOld())
-                            .setAccepted(NodeNames.newBuilder().addAllNames(ring.ready()))
+                            .setRelease(Release.latest().number())
                             .build());
         }
 
@@ -105,7 +101,7 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
 
     @Override
     public void follow(FollowWeightRequest request, StreamObserver<NodeWeight> responses) {
-        var follower = new Follower(responses, ring);
+        var follower = new Follower(responses);
         Roster.Member member = member(request);
         if (responses instanceof ServerCallStreamObserver<NodeWeight> call) {
             call.setOnCancelHandler(() -> {
@@ -117,7 +113,7 @@ public final class WeightsGrpcService extends WeightsGrpc.WeightsImplBase {
         weight.add(follower);
     }
 
-    /** Earlier versions say nothing of themselves, so their connections must. */
+    /** A caller that says nothing of itself is known by its connection. */
     private static Roster.Member member(FollowWeightRequest request) {
         Attributes connection = CONNECTION.get();
         String address =

@@ -64,11 +64,6 @@ public final class OwnWeight implements AutoCloseable {
         followers.forEach(it -> it.changed(next));
     }
 
-    /** Sends the present weight again, with whatever followers add to it. */
-    public synchronized void repeat() {
-        send(weight);
-    }
-
     /** Marks the node as leaving, and returns its weight. */
     synchronized Weight beginLeaving() {
         set(new Weight(weight.percent(), true));

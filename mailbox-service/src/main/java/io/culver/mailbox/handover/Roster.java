@@ -47,8 +47,8 @@ public final class Roster {
     /**
      * A process.
      *
-     * @param role empty if it is unknown: before 0.6 and without TLS
-     * @param version absent before 0.6
+     * @param role empty if it has named none, and has no certificate
+     * @param version absent if it has named none
      */
     public record Member(String role, String name, String instance, Optional<Version> version) {}
 
@@ -109,8 +109,8 @@ public final class Roster {
             return;
         }
         departures.put(member.role, clock.instant());
-        // Earlier versions never say that they stop.
-        if (!isReplaced && member.version.isPresent()) {
+
+        if (!isReplaced) {
             losses.add(new Loss(member.role, member.name, clock.instant()));
         }
         if (losses.size() > LOSSES) {
@@ -159,7 +159,6 @@ public final class Roster {
      */
     public synchronized boolean isComplete() {
         return members().stream().anyMatch(it -> it.instance.equals(ownInstance))
-                && connected.stream().noneMatch(it -> it.role.isEmpty())
                 && !clock.instant().isBefore(found.plus(DISCOVERY));
     }
 }

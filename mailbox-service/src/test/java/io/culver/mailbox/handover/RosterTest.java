@@ -66,14 +66,6 @@ class RosterTest {
     }
 
     @Test
-    void anEarlierVersionIsNeverLost() {
-        var member = new Roster.Member("lmtp", "a", "a", Optional.empty());
-        roster.add(member);
-        roster.remove(member);
-        assertEquals(List.of(), lost());
-    }
-
-    @Test
     void lossesAreBoundedInNumberAndTime() {
         IntStream.rangeClosed(0, Roster.LOSSES)
                 .mapToObj(i -> add("lmtp", "p" + i))

@@ -42,7 +42,7 @@ public record Introduction(String role, String name, String instance) {
             try {
                 call.get();
             } catch (ExecutionException _) {
-                // The node is of an earlier version, or counts this process as lost.
+                // The node counts this process as lost.
             }
         }
     }

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -169,15 +168,7 @@ final class RendezvousBalancer extends LoadBalancer {
         return sick.apply(
                 nodes.values().stream()
                         .filter(it -> it.state == READY)
-                        .collect(Collectors.toMap(it -> it.name, this::weightOf)));
-    }
-
-    /**
-     * A node that may be too old comes last until the others have judged it: it would ignore a
-     * suspension.
-     */
-    private Weight weightOf(Node node) {
-        return isDoubted(node, WeightStream::withholds) ? new Weight(0, true) : node.weight;
+                        .collect(Collectors.toMap(it -> it.name, it -> it.weight)));
     }
 
     /** The name that all processes use for the node: the listed one, otherwise its address. */
@@ -238,25 +229,14 @@ final class RendezvousBalancer extends LoadBalancer {
                             ring,
                             weight -> weigh(node, weight),
                             () -> refuse(node));
-            node.weights.start();
+            node.weights.open();
         }
     }
 
     private void weigh(Node node, Weight weight) {
         node.weight = weight;
         node.isNew = false;
-        nodes.values().stream()
-                .filter(it -> isDoubted(it, WeightStream::reportsTooOld))
-                .toList()
-                .forEach(this::refuse);
         publish();
-    }
-
-    private boolean isDoubted(Node node, BiPredicate<WeightStream, String> doubts) {
-        return node.weights != null
-                && node.weights.mayBeTooOld()
-                && nodes.values().stream()
-                        .anyMatch(it -> it.weights != null && doubts.test(it.weights, node.name));
     }
 
     /** The node counts as failed until its next connection, which may lead to an upgraded one. */

@@ -27,13 +27,13 @@ public final class Ring {
     private final LongAdder calls = new LongAdder();
     private final LongAdder detours = new LongAdder();
     private final List<Runnable> weightListeners = new CopyOnWriteArrayList<>();
-    private final List<Runnable> tooOldListeners = new CopyOnWriteArrayList<>();
+
     private final List<Runnable> probeListeners = new CopyOnWriteArrayList<>();
     private final RefusedKeys refused = new RefusedKeys();
     private final LongAdder losses = new LongAdder();
     private final CountDownLatch firstAnswers = new CountDownLatch(1);
     private final boolean isWeighted;
-    private volatile boolean usesTls;
+
     private volatile Routes routes;
     private volatile Set<String> known = Set.of();
     private volatile Map<String, NodeCondition> conditions = Map.of();
@@ -53,9 +53,8 @@ public final class Ring {
     }
 
     /** To be called before the channel connects. */
-    public void introduce(Introduction own, boolean overTls) {
+    public void introduce(Introduction own) {
         introduction = Optional.of(own);
-        usesTls = overTls;
     }
 
     /**
@@ -109,10 +108,6 @@ public final class Ring {
         return slowServers.get();
     }
 
-    boolean usesTls() {
-        return usesTls;
-    }
-
     Optional<Introduction> introduction() {
         return introduction;
     }
@@ -136,16 +131,8 @@ public final class Ring {
 
     void found(Set<String> nodes, Set<String> tooOldNodes) {
         known = Set.copyOf(nodes);
-        List<String> before = tooOld;
-        tooOld = tooOldNodes.stream().sorted().toList();
-        if (!tooOld.equals(before)) {
-            tooOldListeners.forEach(Runnable::run);
-        }
-    }
 
-    /** As {@link #listen}, for changes of {@link #tooOld}. */
-    public void listenToTooOld(Runnable listener) {
-        tooOldListeners.add(listener);
+        tooOld = tooOldNodes.stream().sorted().toList();
     }
 
     /** The connected mailbox nodes before {@link Release#OLDEST_NEIGHBOUR}. They are not ready. */
@@ -155,8 +142,9 @@ public final class Ring {
 
     /** Names such a node, and what the operator must do. */
     public static String describeTooOld(String node) {
-        return "mailbox node %s runs a version before %s, which cannot work beside %s: stop all such nodes, or upgrade the cluster to 0.6 first"
-                .formatted(node, Release.OLDEST_NEIGHBOUR, Release.latest());
+        return "mailbox node %s runs a version before %s, which cannot work beside %s: stop all such nodes, or upgrade the cluster to %s first"
+                .formatted(
+                        node, Release.OLDEST_NEIGHBOUR, Release.latest(), Release.OLDEST_NEIGHBOUR);
     }
 
     void allAnswered() {

@@ -97,8 +97,7 @@ public final class Routes {
 
     /**
      * The nodes at which some caller may have an account: its own; the next in rank, as long as
-     * some caller avoids them; the one that callers of earlier versions choose, which know no
-     * weights; and the one that has it once all weights are final.
+     * some caller avoids them; and the one that has it once all weights are final.
      *
      * @param avoided the nodes that some caller cannot reach, or passes over
      */
@@ -116,7 +115,7 @@ public final class Routes {
                             .filter(it -> !it.weight.isLeaving())
                             .map(Node::name)
                             .collect(Collectors.toSet());
-            Rendezvous.first(weights.keySet(), Nodes.key(account)).ifPresent(possible::add);
+
             Rendezvous.first(staying, Nodes.key(account)).ifPresent(possible::add);
         }
         return possible;

@@ -1,5 +1,6 @@
 package io.culver.proto.routing;
 
+import io.culver.model.Release;
 import io.culver.proto.mailbox.v1.FollowWeightRequest;
 import io.culver.proto.mailbox.v1.NodeWeight;
 import io.culver.proto.mailbox.v1.WeightsGrpc;
@@ -23,14 +24,11 @@ final class WeightStream implements StreamObserver<NodeWeight> {
     private final LoadBalancer.Helper helper;
     private final Consumer<Weight> listener;
     private final Runnable ifTooOld;
-    private final boolean usesTls;
 
     /** Not the current context: that may belong to any call, and would end the stream with it. */
     private final Context.CancellableContext context = Context.ROOT.withCancellation();
 
     private boolean hasWeight;
-    private boolean mayBeTooOld;
-    private NodeWeight last = NodeWeight.getDefaultInstance();
 
     WeightStream(
             Channel node,
@@ -45,43 +43,12 @@ final class WeightStream implements StreamObserver<NodeWeight> {
         this.node = node;
         this.helper = helper;
         this.listener = listener;
-        this.usesTls = ring.usesTls();
+
         this.ifTooOld = ifTooOld;
     }
 
-    /** Opens the stream, unless the node turns out to be too old. */
-    void start() {
-        var probe =
-                new ReleaseProbe(
-                        node,
-                        request.getRole(),
-                        usesTls,
-                        () -> whileOpen(this::open),
-                        () -> whileOpen(this::openInDoubt),
-                        () -> whileOpen(ifTooOld));
-        context.run(probe::start);
-    }
-
-    private void openInDoubt() {
-        mayBeTooOld = true;
-        open();
-    }
-
-    /** Whether only the report of another node can show that this one is too old. */
-    boolean mayBeTooOld() {
-        return mayBeTooOld;
-    }
-
-    boolean reportsTooOld(String other) {
-        return last.getTooOldList().contains(other);
-    }
-
-    /** Whether the node has judged other nodes, but not this one yet. */
-    boolean withholds(String other) {
-        return last.hasAccepted() && !last.getAccepted().getNamesList().contains(other);
-    }
-
-    private void open() {
+    /** Has no deadline: a node that hangs is judged when it continues. */
+    void open() {
         if (!context.isCancelled()) {
 
             context.run(() -> WeightsGrpc.newStub(node).follow(request, this));
@@ -94,6 +61,10 @@ final class WeightStream implements StreamObserver<NodeWeight> {
 
     @Override
     public void onNext(NodeWeight message) {
+        if (isTooOld(message)) {
+            whileOpen(ifTooOld);
+            return;
+        }
         Weight weight =
                 message.getWithdrawn()
                         ? Weight.PASSED_OVER
@@ -101,9 +72,15 @@ final class WeightStream implements StreamObserver<NodeWeight> {
                                 Math.clamp(message.getPercent(), 0, 100), message.getLeaving());
         whileOpen(() -> {
             hasWeight = true;
-            last = message;
+
             listener.accept(weight);
         });
+    }
+
+    /** Release 0.7 reports no number, but is the first that has the field {@code accepted}. */
+    private static boolean isTooOld(NodeWeight message) {
+        int release = message.hasAccepted() ? Release.V0_7.number() : message.getRelease();
+        return release < Release.OLDEST_NEIGHBOUR.number();
     }
 
     /** A node that has not reported a weight gets the full weight. */

@@ -3,8 +3,6 @@ package io.culver.proto.routing;
 import io.culver.model.AccountId;
 import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.FollowWeightRequest;
-import io.culver.proto.mailbox.v1.LeaveRequest;
-import io.culver.proto.mailbox.v1.LeaveResponse;
 import io.culver.proto.mailbox.v1.NodeWeight;
 import io.culver.proto.mailbox.v1.WeightsGrpc;
 import io.culver.proto.search.v1.AdvanceRequest;
@@ -79,12 +77,6 @@ final class TestNodes implements AutoCloseable {
             @Override
             public void follow(FollowWeightRequest request, StreamObserver<NodeWeight> out) {
                 handler.accept(out);
-            }
-
-            @Override
-            public void leave(LeaveRequest request, StreamObserver<LeaveResponse> out) {
-                out.onNext(LeaveResponse.getDefaultInstance());
-                out.onCompleted();
             }
         };
     }

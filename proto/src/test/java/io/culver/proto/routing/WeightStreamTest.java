@@ -3,6 +3,7 @@ package io.culver.proto.routing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.Release;
 import io.culver.proto.mailbox.v1.NodeWeight;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -31,8 +32,12 @@ class WeightStreamTest {
     void start() throws IOException, InterruptedException {
         nodes.start(
                 other,
-                TestNodes.weights(
-                        out -> out.onNext(NodeWeight.newBuilder().setPercent(100).build())));
+                TestNodes.weights(out ->
+                        out.onNext(
+                                NodeWeight.newBuilder()
+                                        .setRelease(Release.latest().number())
+                                        .setPercent(100)
+                                        .build())));
         nodes.start(weighted, TestNodes.weights(streams::add));
         ring = nodes.to(Nodes::weightedRing, weighted, other).ring();
         ring.listen(changes::release);
@@ -80,6 +85,7 @@ class WeightStreamTest {
     private void report(Weight weight) throws InterruptedException {
         stream.onNext(
                 NodeWeight.newBuilder()
+                        .setRelease(Release.latest().number())
                         .setPercent(weight.percent())
                         .setLeaving(weight.isLeaving())
                         .build());

@@ -46,7 +46,7 @@ final class ServiceNodes {
                         .flowControlWindow(CallLimits.STREAM_WINDOW);
         Ring ring =
                 service == ProcessRole.MAILBOX ? Nodes.weightedRing(builder) : Nodes.ring(builder);
-        ring.introduce(process.introduction(), trust.callsWithTls());
+        ring.introduce(process.introduction());
         ring.probeWith(process.clock());
         ring.report(process.slowCalls()::servers);
         ManagedChannel channel;

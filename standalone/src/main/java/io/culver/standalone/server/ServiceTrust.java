@@ -122,7 +122,7 @@ final class ServiceTrust {
                 : InsecureChannelCredentials.create();
     }
 
-    boolean callsWithTls() {
+    private boolean callsWithTls() {
         return tls.isPresent() && !settings.insecurePlaintext();
     }
 

@@ -3,6 +3,7 @@ package io.culver.standalone.whole;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.Release;
 import io.culver.proto.mailbox.v1.FollowWeightRequest;
 import io.culver.proto.mailbox.v1.LeaveRequest;
 import io.culver.proto.mailbox.v1.LeaveResponse;
@@ -143,7 +144,11 @@ class NameLookupsIT {
                     @Override
                     public void follow(
                             FollowWeightRequest request, StreamObserver<NodeWeight> out) {
-                        out.onNext(NodeWeight.newBuilder().setPercent(100).build());
+                        out.onNext(
+                                NodeWeight.newBuilder()
+                                        .setRelease(Release.latest().number())
+                                        .setPercent(100)
+                                        .build());
                     }
 
                     @Override

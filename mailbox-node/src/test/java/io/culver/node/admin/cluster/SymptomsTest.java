@@ -133,7 +133,7 @@ class SymptomsTest {
     private Nodes connect(String name, String role, InstantSource own) {
         var builder = InProcessChannelBuilder.forTarget(names.getDefaultScheme() + ":///" + name);
         Ring ring = Nodes.ring(builder);
-        ring.introduce(new Introduction(role, "host-1", role), false);
+        ring.introduce(new Introduction(role, "host-1", role));
         ring.report(() -> List.copyOf(slowForCallers));
         ring.probeWith(own);
         ManagedChannel channel = builder.build();
