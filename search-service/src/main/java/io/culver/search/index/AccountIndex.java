@@ -67,7 +67,6 @@ public final class AccountIndex implements Closeable {
     /** The heap of added messages that were not flushed when the last run ended. */
     private volatile long buffered;
 
-    private volatile String format;
     private volatile boolean mayBeOutdated;
 
     /** Counts the calls of {@link #setIndexedSeq}. */
@@ -99,7 +98,6 @@ public final class AccountIndex implements Closeable {
         this.indexedSeq = opened.indexedSeq();
         this.newest = opened.newest();
         this.purged = opened.purged();
-        this.format = opened.format();
     }
 
     private static boolean hasOutdated(DirectoryReader reader, boolean isReviewed)
@@ -221,11 +219,6 @@ public final class AccountIndex implements Closeable {
      */
     public void add(Collection<PreparedMail> mails) throws IOException {
         for (PreparedMail mail : mails) {
-            if (mail.isRespelled()) {
-                raiseFormat(IndexFields.FORMAT_WITH_SPELLINGS);
-            } else if (mail.document().getField(IndexFields.UNLISTED) != null) {
-                raiseFormat(IndexFields.FORMAT_WITH_UNLISTED);
-            }
             writer.updateDocument(
                     new Term(IndexFields.ID, IndexFields.id(mail.email().value())),
                     mail.document());
@@ -240,11 +233,6 @@ public final class AccountIndex implements Closeable {
         if (uncommitted.addAndGet(mails.size()) >= commitEvery) {
             commit();
         }
-    }
-
-    /** Waits for a running commit, which has the other format. */
-    private synchronized void raiseFormat(String needed) {
-        format = Integer.parseInt(needed) > Integer.parseInt(format) ? needed : format;
     }
 
     public Review review() {
@@ -365,7 +353,7 @@ public final class AccountIndex implements Closeable {
     public synchronized void commit() throws IOException {
         uncommitted.set(0);
         writer.setLiveCommitData(
-                opened.at(format, indexedSeq, newest, purged, review.isOver()).toUserData());
+                opened.at(indexedSeq, newest, purged, review.isOver()).toUserData());
         writer.commit();
         buffered = 0;
     }

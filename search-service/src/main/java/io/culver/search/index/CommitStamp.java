@@ -15,8 +15,7 @@ import java.util.Optional;
  * @param indexedSeq the last change that the index contains, with all before it
  * @param newest the newest log entry whose messages the index may contain; absent if unknown
  * @param purged the account's last loss of mail whose text the files no longer have
- * @param isReviewed whether no message that 0.6 has indexed is outdated; a commit of 0.6 removes
- *     this
+ * @param isReviewed whether no message that 0.6 has indexed is outdated
  */
 public record CommitStamp(
         AccountId account,
@@ -43,13 +42,9 @@ public record CommitStamp(
         return indexedSeq.equals(ModSeq.ZERO);
     }
 
-    CommitStamp at(
-            String newFormat,
-            ModSeq seq,
-            Optional<EntryId> newestEntry,
-            ModSeq lost,
-            boolean reviewed) {
-        return new CommitStamp(account, newFormat, seq, newestEntry, lost, reviewed);
+    CommitStamp at(ModSeq seq, Optional<EntryId> newestEntry, ModSeq lost, boolean reviewed) {
+
+        return new CommitStamp(account, IndexFields.FORMAT, seq, newestEntry, lost, reviewed);
     }
 
     Iterable<Map.Entry<String, String>> toUserData() {

@@ -14,19 +14,12 @@ public final class IndexFields {
      * The version of these fields, and of {@link Token}, {@link TextTerms} and {@link PairTerms}.
      * An index of an unknown version is rebuilt.
      */
-    public static final String FORMAT = "8";
+    public static final String FORMAT = "10";
 
     /**
-     * The format of an index that has messages with {@link #UNLISTED}. Earlier versions of Culver
-     * would miss text in these messages; the unknown format makes them rebuild the index.
+     * Indexes of these formats lack only {@link #UNLISTED} or {@link Spellings}, and are continued.
      */
-    static final String FORMAT_WITH_UNLISTED = "9";
-
-    /**
-     * The format of an index that has messages whose text {@link Spellings} has changed, and maybe
-     * some with {@link #UNLISTED}. Version 0.6 would miss text in them.
-     */
-    static final String FORMAT_WITH_SPELLINGS = "10";
+    private static final List<String> EARLIER_FORMATS = List.of("8", "9");
 
     /**
      * Increase this when a change to decoding or case folding alters the indexed text. Messages
@@ -105,7 +98,7 @@ public final class IndexFields {
 
     /** Whether this version reads indexes of a format. */
     public static boolean isReadable(String format) {
-        return List.of(FORMAT, FORMAT_WITH_UNLISTED, FORMAT_WITH_SPELLINGS).contains(format);
+        return format.equals(FORMAT) || EARLIER_FORMATS.contains(format);
     }
 
     /** The field with the words of a header field. Absent if its words are not indexed. */

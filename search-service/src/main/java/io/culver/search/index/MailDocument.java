@@ -1,7 +1,6 @@
 package io.culver.search.index;
 
 import io.culver.mime.CaseFolding;
-import io.culver.mime.Spellings;
 import io.culver.mime.text.MailText;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +28,6 @@ final class MailDocument {
     private final BytesRefBuilder longHeader = new BytesRefBuilder();
     private final Map<String, TermList> headerWords = new TreeMap<>();
 
-    private boolean isRespelled;
-
     private MailDocument() {
         var budget = new TermBudget();
         IndexFields.WORD_HEADERS.forEach(name -> headerWords.put(name, new TermList(budget)));
@@ -44,7 +41,7 @@ final class MailDocument {
         builder.document.add(
                 new NumericDocValuesField(IndexFields.DECODER, IndexFields.DECODER_VERSION));
         mail.header().forEach(builder::addField);
-        mail.partHeader().forEach(text -> builder.addNameless(builder.fold(text)));
+        mail.partHeader().forEach(text -> builder.addNameless(CaseFolding.fold(text)));
         builder.document.add(builder.lines.field(IndexFields.HEADER, TermList.PRESENT));
         builder.document.add(builder.names.field(IndexFields.HEADER_NAME, TermList.PRESENT));
         if (builder.longHeader.length() > 0) {
@@ -61,23 +58,12 @@ final class MailDocument {
             builder.document.add(new NumericDocValuesField(IndexFields.SKIPPED, mail.skipped()));
         }
         return new PreparedMail(
-                mail.email(),
-                builder.document,
-                SkippedDocuments.isPassing(mail.skipped()),
-                builder.isRespelled);
-    }
-
-    /** As {@link CaseFolding#fold}, and notes whether version 0.6 would have another result. */
-    private String fold(String text) {
-        String earlier = CaseFolding.foldCase(text);
-        String folded = Spellings.fold(earlier);
-        isRespelled |= !folded.equals(earlier);
-        return folded;
+                mail.email(), builder.document, SkippedDocuments.isPassing(mail.skipped()));
     }
 
     private void addField(MailText.Field field) {
-        String name = fold(field.name());
-        String value = fold(field.value());
+        String name = CaseFolding.fold(field.name());
+        String value = CaseFolding.fold(field.value());
         String line = name + ": " + value;
         if (headerWords.containsKey(name)) {
             TextTerms.eachFuzzyTerm(value, headerWords.get(name)::add);
@@ -110,7 +96,7 @@ final class MailDocument {
         var budget = new TermBudget();
         var terms = new TermList(budget);
         var pairs = new TermList(budget);
-        List<String> folded = texts.stream().map(this::fold).toList();
+        List<String> folded = texts.stream().map(CaseFolding::fold).toList();
         for (String text : folded) {
             TextTerms.add(text, terms, pairs);
         }

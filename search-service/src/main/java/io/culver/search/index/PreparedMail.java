@@ -8,10 +8,8 @@ import org.apache.lucene.document.Document;
  * A message as a Lucene document. Building it takes as long as indexing it, and needs no index.
  *
  * @param isOutdated whether it lacks text that a later attempt may read
- * @param isRespelled whether version 0.6 would fold its text otherwise
  */
-public record PreparedMail(
-        EmailId email, Document document, boolean isOutdated, boolean isRespelled) {
+public record PreparedMail(EmailId email, Document document, boolean isOutdated) {
     public static PreparedMail of(MailText mail) {
         return MailDocument.of(mail);
     }

@@ -52,9 +52,9 @@ class CopiesTest {
 
     /** Earlier versions, which read only the usual format, would not find all of its words. */
     @Test
-    void aBodyWithTooManyTermsGivesIndexAndCopyAnotherFormat() {
+    void aBodyWithTooManyTermsIsFoundInTheCopy() {
         assertFoundByAnotherNode(ANNE, append(ANNE, 1), 1);
-        assertEquals("8", copies.copy(ANNE).format());
+
         var numbers = new StringBuilder("Subject: numbers\r\n\r\n");
         for (int i = 0; i < 2 * SearchLimits.MESSAGE_DIFFERENT_TERMS; i++) {
             numbers.append(i).append(' ');
@@ -64,7 +64,7 @@ class CopiesTest {
 
         assertFoundByAnotherNode(ANNE, feed.append(ANNE, "\r\ngreen"), 3);
 
-        assertEquals("9", copies.copy(ANNE).format());
+        assertEquals("10", copies.copy(ANNE).format());
         assertEquals(read + "\r\ngreen".length(), feed.octetsRead());
     }
 

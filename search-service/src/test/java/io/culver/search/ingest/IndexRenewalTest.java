@@ -184,8 +184,7 @@ class IndexRenewalTest {
         stop();
         start();
         assertFalse(indexes.isOutdatedOnDisk(ANNE, Instant.MIN));
-        assertEquals(
-                "10", indexes.lastCommit(ANNE).orElseThrow().format(), "which 0.6 does not read");
+        assertEquals("10", indexes.lastCommit(ANNE).orElseThrow().format());
     }
 
     @Test
