@@ -11,7 +11,6 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
-import io.culver.model.Release;
 import io.culver.node.feature.bucket.move.ContentAges;
 import io.culver.node.feature.bucket.move.MoverPorts;
 import java.util.List;
@@ -83,19 +82,9 @@ public record NodeMoverPorts(
         if (node.isPresent()) {
             throw new MailException(
                     MailError.UNAVAILABLE,
-                    "Rows stay while mailbox node %s has no bucket, or an earlier version"
+                    "Rows stay while mailbox node %s has no bucket, is silent or too old"
                             .formatted(node.get()));
         }
-    }
-
-    @Override
-    public boolean seesAllNodes() {
-        return peers.areAllReady();
-    }
-
-    @Override
-    public boolean maySlim() {
-        return peers.allRun(Release.V0_5);
     }
 
     @Override

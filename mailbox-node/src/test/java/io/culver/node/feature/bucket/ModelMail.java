@@ -55,9 +55,7 @@ final class ModelMail implements MoverPorts {
     long nextEmail = 1;
     String rareValue = "1";
     BooleanSupplier hasEarlierNodes = () -> false;
-    BooleanSupplier maySlim = () -> true;
 
-    boolean seesAllNodes = true;
     Runnable afterAges = () -> {};
 
     record Message(Octets octets, MessageMeta meta, Instant saved) {
@@ -111,7 +109,7 @@ final class ModelMail implements MoverPorts {
         copy.living.putAll(living);
         copy.expunged.putAll(expunged);
         copy.nextEmail = nextEmail;
-        copy.maySlim = maySlim;
+
         copy.hasEarlierNodes = hasEarlierNodes;
         return copy;
     }
@@ -132,16 +130,6 @@ final class ModelMail implements MoverPorts {
         if (hasEarlierNodes.getAsBoolean()) {
             throw new MailException(MailError.UNAVAILABLE, "an earlier version runs");
         }
-    }
-
-    @Override
-    public boolean seesAllNodes() {
-        return seesAllNodes;
-    }
-
-    @Override
-    public boolean maySlim() {
-        return maySlim.getAsBoolean();
     }
 
     @Override

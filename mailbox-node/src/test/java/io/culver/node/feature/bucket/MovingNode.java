@@ -52,6 +52,10 @@ abstract class MovingNode {
     ObjectEnvironment node = node(SealingKeys.none(), first);
 
     ObjectEnvironment node(SealingKeys keys, FakeObjects... buckets) {
+        return nodeOn(store, keys, buckets);
+    }
+
+    ObjectEnvironment nodeOn(Store view, SealingKeys keys, FakeObjects... buckets) {
         var config =
                 new ObjectsConfig(
                         Stream.of(buckets).<Bucket>map(it -> new FakeBucket("fake", it)).toList(),
@@ -63,7 +67,7 @@ abstract class MovingNode {
                         large);
         return ObjectEnvironment.of(
                 config,
-                store,
+                view,
                 clock,
                 random,
                 clock::advance,

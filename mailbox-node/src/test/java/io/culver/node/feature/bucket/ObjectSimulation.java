@@ -106,8 +106,6 @@ final class ObjectSimulation {
         Instant begin = world.clock.instant();
         Instant upgraded = begin.plus(Duration.ofDays(random.nextInt(12)));
         world.mail.hasEarlierNodes = () -> world.clock.instant().isBefore(upgraded);
-        Instant slimming = upgraded.plus(Duration.ofDays(random.nextInt(2) * 15L));
-        world.mail.maySlim = () -> !world.clock.instant().isBefore(slimming);
         try {
             startAll();
             while (world.clock.instant().isBefore(begin.plus(STORM))) {

@@ -101,7 +101,7 @@ final class SimulatedWorld {
             assertTrue(
                     !isSlim || store.messages().slimMetas().orElseThrow().mark().isSet(),
                     "0.4 would start");
-            assertTrue(!isSlim || mail.maySlim(), "slim beside 0.4");
+
             if (isSlim || !hasRows(message.blob())) {
                 Optional<Location> location =
                         labels.computeIfAbsent(

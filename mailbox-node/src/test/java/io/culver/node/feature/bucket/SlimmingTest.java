@@ -8,17 +8,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.contents.DeleteContents;
+import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.Store;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.node.feature.bucket.move.Mover;
 import io.culver.node.feature.bucket.move.Returner;
 import io.culver.node.feature.bucket.move.Tally;
 import io.culver.node.feature.bucket.read.ObjectReaders;
+import io.culver.storage.codec.SealingKeys;
 import io.culver.testkit.bucket.ObjectFault;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,8 +49,24 @@ class SlimmingTest extends MovingNode {
         return email;
     }
 
-    private void moveByCommand() {
-        new Mover(node, mail, store).visitNow(ACCOUNT, node.now(), new Tally(node.meters()));
+    /** Moves a message as releases before 0.5 did, which left its meta whole. */
+    private EmailId moveOneWithItsWholeMeta() {
+        MessageStore metas = store.messages();
+        InvocationHandler withoutSlimming =
+                (_, method, arguments) ->
+                        method.getName().equals("slimMetas")
+                                ? Optional.empty()
+                                : method.invoke(metas, arguments);
+        var whole =
+                (MessageStore)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {MessageStore.class},
+                                withoutSlimming);
+        node = nodeOn(store.withContents(whole, store.blobs()), SealingKeys.none(), first);
+        EmailId email = moveOne();
+        node = node(SealingKeys.none(), first);
+        return email;
     }
 
     private Tally bringBack() {
@@ -62,14 +81,12 @@ class SlimmingTest extends MovingNode {
     }
 
     @Test
-    void movedMailIsSlimmedByCommandAfterTheUpgradeAndReturnsWhole() {
-        mail.maySlim = () -> false;
-        EmailId email = moveOne();
+    void mailThatWasMovedEarlierIsSlimmedByItselfAndReturnsWhole() {
+        EmailId email = moveOneWithItsWholeMeta();
         assertFalse(isSlim(email) || isMarked());
-        mail.maySlim = () -> true;
+
         assertEquals(0, pass(7));
-        assertFalse(isSlim(email) || isMarked());
-        moveByCommand();
+
         assertTrue(isSlim(email) && isMarked());
         assertEquals(1, locationCounts().slim());
         assertReadable();
@@ -81,11 +98,9 @@ class SlimmingTest extends MovingNode {
 
     @Test
     void theMetaOfALostParcelStaysWhole() {
-        mail.maySlim = () -> false;
-        EmailId email = moveOne();
+        EmailId email = moveOneWithItsWholeMeta();
         parcels(first).forEach(it -> first.place(Map.of(it, Octets.wrap(new byte[1_000]))));
-        mail.maySlim = () -> true;
-        node.records().changeInstallation(it -> it.withDeletedRows(true));
+
         var _ = pass(7);
         assertFalse(isSlim(email));
     }
@@ -117,22 +132,6 @@ class SlimmingTest extends MovingNode {
         assertThrows(MailException.class, this::bringBack);
 
         assertEquals(1, moved());
-    }
-
-    @Test
-    void onlyTheFirstSlimmingWaitsForNodesThatAreAway() {
-        mail.seesAllNodes = false;
-        EmailId email = moveOne();
-        assertFalse(isSlim(email) || isMarked());
-
-        mail.seesAllNodes = true;
-        moveByCommand();
-        assertTrue(isSlim(email));
-
-        mail.seesAllNodes = false;
-        EmailId later = add(1, 100).getFirst();
-        assertEquals(0, pass(UNTIL_MOVED + 7));
-        assertTrue(isSlim(later));
     }
 
     @Test

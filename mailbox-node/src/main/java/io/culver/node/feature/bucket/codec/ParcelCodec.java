@@ -170,7 +170,6 @@ public final class ParcelCodec<T> {
                 .setReturns(it.returns())
                 .setHasDeletedRows(it.hasDeletedRows())
                 .setHasSlimMetas(it.hasSlimMetas())
-                .setIsAfterOldNodes(it.isAfterOldNodes())
                 .setIsCopy(it.isCopy())
                 .setKeep(it.keep().toMillis())
                 .build();
@@ -186,7 +185,6 @@ public final class ParcelCodec<T> {
                 it.getReturns(),
                 it.getHasDeletedRows(),
                 it.getHasSlimMetas(),
-                it.getIsAfterOldNodes(),
                 it.getIsCopy(),
                 Duration.ofMillis(it.getKeep()));
     }

@@ -17,8 +17,6 @@ import java.util.stream.Stream;
  *     with another one was used by another copy of the store
  * @param renewed when the latest was chosen
  * @param returns how often a return has begun
- * @param isAfterOldNodes whether no node before 0.6 has written this record, as such a node drops
- *     the field
  * @param isCopy whether the store was restored from a backup, and has not adopted the buckets
  * @param keep how long unnamed objects stay, for commands that read the store without a node
  */
@@ -31,7 +29,6 @@ public record Installation(
         int returns,
         boolean hasDeletedRows,
         boolean hasSlimMetas,
-        boolean isAfterOldNodes,
         boolean isCopy,
         Duration keep) {
     public Installation {
@@ -55,7 +52,6 @@ public record Installation(
                 0,
                 false,
                 false,
-                true,
                 false,
                 keep);
     }
@@ -76,7 +72,6 @@ public record Installation(
                 returns,
                 hasDeletedRows,
                 hasSlimMetas,
-                isAfterOldNodes,
                 isCopy,
                 kept);
     }
@@ -91,7 +86,6 @@ public record Installation(
                 returns,
                 hasDeletedRows,
                 hasSlimMetas,
-                isAfterOldNodes,
                 isCopy,
                 keep);
     }
@@ -107,7 +101,6 @@ public record Installation(
                 begun,
                 hasDeletedRows && next != Direction.RETURNED,
                 hasSlimMetas && next != Direction.RETURNED,
-                isAfterOldNodes,
                 isCopy,
                 keep);
     }
@@ -122,7 +115,6 @@ public record Installation(
                 returns,
                 true,
                 hasSlimMetas || slims,
-                isAfterOldNodes,
                 isCopy,
                 keep);
     }
@@ -137,7 +129,6 @@ public record Installation(
                 returns,
                 hasDeletedRows,
                 hasSlimMetas,
-                isAfterOldNodes,
                 is,
                 keep);
     }
@@ -145,14 +136,5 @@ public record Installation(
     /** Until when a backup that began at this time finds its objects; empty if it needs none. */
     public Optional<Instant> restorableUntil(Instant begun) {
         return hasDeletedRows ? Optional.of(begun.plus(keep)) : Optional.empty();
-    }
-
-    /**
-     * Whether slimming waits for a command. A node of 0.4 would take slim mail for expunged.
-     * Kubernetes hides a pod that hangs, so only the operator knows when the last such node is
-     * gone.
-     */
-    public boolean awaitsOrderToSlim() {
-        return !hasSlimMetas && (hasDeletedRows || !isAfterOldNodes);
     }
 }

@@ -129,7 +129,7 @@ public final class Mover {
                 isDeleted
                         ? new ContentAges(new EmailId(1), Lives.FIRST)
                         : ports.contentAges(account);
-        var visit = new Visit(account, contentAges, tally, now.plus(interval()), begun.isPresent());
+        var visit = new Visit(account, contentAges, tally, now.plus(interval()));
         var toMove =
                 new MessagesToMove(
                         contentAges,

@@ -25,12 +25,6 @@ public interface MoverPorts {
      */
     void requireReadersEverywhere();
 
-    /** Whether all mailbox nodes find slim metas. */
-    boolean maySlim();
-
-    /** False while a node is not ready: {@link #maySlim} does not know its release. */
-    boolean seesAllNodes();
-
     /** The blobs that the account's index manifest names. */
     Set<UUID> indexFiles(AccountId account);
 

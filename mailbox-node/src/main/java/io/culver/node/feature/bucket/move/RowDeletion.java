@@ -54,12 +54,7 @@ final class RowDeletion {
             visit.waitsUntil(due);
             return;
         }
-        Optional<SlimMetas> slimming =
-                environment
-                        .store()
-                        .messages()
-                        .slimMetas()
-                        .filter(it -> maySlim(it) && (visit.isOrdered() || !awaitsOrder()));
+        Optional<SlimMetas> slimming = environment.store().messages().slimMetas();
         if (parcel.stage() == Stage.ALONE && slimming.isEmpty()) {
             return;
         }
@@ -97,32 +92,6 @@ final class RowDeletion {
         set(environment.store().parcels().needsBucket());
         slimming.ifPresent(it -> set(it.mark()));
         return true;
-    }
-
-    /**
-     * A node of 0.4 that hangs would take slim mail for expunged when it continues. Once the mark
-     * is set, no such node starts, so one that is away holds nothing up.
-     */
-    private boolean maySlim(SlimMetas metas) {
-        return (ports.seesAllNodes() || hasSlimmed(metas)) && ports.maySlim();
-    }
-
-    private boolean awaitsOrder() {
-        return environment
-                .records()
-                .installation()
-                .filter(Installation::awaitsOrderToSlim)
-                .isPresent();
-    }
-
-    /** A legal hold sets the mark, too, and does not wait for nodes that hang. */
-    private boolean hasSlimmed(SlimMetas metas) {
-        return metas.mark().isSet()
-                && environment
-                        .records()
-                        .installation()
-                        .filter(Installation::hasSlimMetas)
-                        .isPresent();
     }
 
     private static void set(NeedsBucket mark) {

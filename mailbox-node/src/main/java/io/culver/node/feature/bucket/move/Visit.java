@@ -8,15 +8,15 @@ final class Visit {
     private final AccountId account;
     private final ContentAges contentAges;
     private final Tally tally;
-    private final boolean isOrdered;
+
     private Instant due;
     private boolean mayDeleteRows;
 
     /**
      * @param due the latest time of the next visit
      */
-    Visit(AccountId account, ContentAges contentAges, Tally tally, Instant due, boolean isOrdered) {
-        this.isOrdered = isOrdered;
+    Visit(AccountId account, ContentAges contentAges, Tally tally, Instant due) {
+
         this.account = account;
         this.contentAges = contentAges;
         this.tally = tally;
@@ -56,10 +56,5 @@ final class Visit {
             checks.run();
             mayDeleteRows = true;
         }
-    }
-
-    /** Whether an operator has asked for it. */
-    boolean isOrdered() {
-        return isOrdered;
     }
 }
