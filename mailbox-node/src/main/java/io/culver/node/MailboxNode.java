@@ -334,8 +334,7 @@ public final class MailboxNode implements AutoCloseable {
                 settings.outside(),
                 settings.sieve(),
                 walks.accounts(),
-                history.trail(),
-                () -> holds().sites());
+                history.trail());
     }
 
     private EvidenceTopic newEvidenceTopic() {

@@ -46,7 +46,6 @@ import io.culver.mailbox.watch.Announcements;
 import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.mailbox.watch.Watches;
 import io.culver.mailbox.work.Step;
-import io.culver.model.Release;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.storage.FileScrub;
 import io.culver.storage.codec.MasterKeys;
@@ -137,7 +136,7 @@ public final class MailboxService implements AutoCloseable {
         quotas = new StandardQuotas(store.accounts().registry(), node.clock());
         owners = newOwners(store, outside.map(it -> it.deleting(deleter)).orElse(deleter));
         owners.guard().pauseWhile(copy::mayLackHolds);
-        var delay = new PurgeDelay(config.indexPurge(), node.peers(), store.retentions());
+        var delay = new PurgeDelay(config.indexPurge(), store.retentions());
         sweepWith(
                 new CopyPurges(
                         indexCopies,
@@ -199,9 +198,7 @@ public final class MailboxService implements AutoCloseable {
                         config.standardQuota());
         return new AccountOwners(
                 environment.serving(
-                        it -> config.standardQuota().with(quotas.of(it)),
-                        () -> node.peers().allRun(Release.V0_6),
-                        hooks.asReceiver()),
+                        it -> config.standardQuota().with(quotas.of(it)), hooks.asReceiver()),
                 config.accountHeap());
     }
 

@@ -22,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +47,6 @@ public final class Intents {
 
     private volatile StoreLayout.Kind store = StoreLayout.Kind.MEMORY;
     private volatile BooleanSupplier isResting = () -> false;
-    private volatile Predicate<Intent.Kind> isPostponed = _ -> false;
 
     public Intents(Registry registry, Clock clock, RandomGenerator random) {
         this.rows = new IntentRows(registry);
@@ -72,11 +70,6 @@ public final class Intents {
      */
     public void restWhile(BooleanSupplier condition) {
         isResting = condition;
-    }
-
-    /** Sets which intents are left to their accounts' next operations for now. */
-    public void postpone(Predicate<Intent.Kind> condition) {
-        isPostponed = condition;
     }
 
     /** The operation that runs on an account, or was interrupted. */
@@ -258,7 +251,7 @@ public final class Intents {
                                 < 0
                         || rows.delete(stored);
             }
-            if (isFree(intent) && !isResting.getAsBoolean() && !isPostponed.test(intent.kind())) {
+            if (isFree(intent) && !isResting.getAsBoolean()) {
                 finish(stored);
             }
             return true;

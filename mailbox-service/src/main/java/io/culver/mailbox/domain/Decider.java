@@ -14,7 +14,6 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -35,8 +34,6 @@ public final class Decider {
      * @param actor who makes the request; must have the rights for it
      * @param standard quota of accounts without settings of their own; called only if the request
      *     needs room
-     * @param mayDropKeywords whether all nodes drop unused keywords; called only if that would make
-     *     room
      */
     public static Decision decide(
             AccountState state,
@@ -45,8 +42,7 @@ public final class Decider {
             Instant time,
             Actor actor,
             Request request,
-            Supplier<QuotaLimits> standard,
-            BooleanSupplier mayDropKeywords) {
+            Supplier<QuotaLimits> standard) {
         var answered = state.window().of(attempt.op());
         if (answered.isPresent()) {
             return repeated(answered.get(), request);
@@ -59,14 +55,7 @@ public final class Decider {
                             "The answer to the first attempt may have been dropped"));
         }
         try {
-            return decide(
-                    state,
-                    history,
-                    time,
-                    actor,
-                    request,
-                    new QuotaCheck(state, standard),
-                    mayDropKeywords);
+            return decide(state, history, time, actor, request, new QuotaCheck(state, standard));
         } catch (MailException refusal) {
             return new Decision.Refuse(refusal);
         }
@@ -83,7 +72,7 @@ public final class Decider {
                             Optional.empty(), new TreeMap<>(it.values()), Optional.empty()));
         }
         var unlimited = new QuotaCheck(state.with(Map.of()), () -> QuotaLimits.NONE);
-        return decide(state, history, time, new Actor.Owner(), request, unlimited, () -> false);
+        return decide(state, history, time, new Actor.Owner(), request, unlimited);
     }
 
     private static Decision repeated(OpWindow.Remembered answered, Request request) {
@@ -103,12 +92,10 @@ public final class Decider {
             Instant time,
             Actor actor,
             Request request,
-            QuotaCheck quota,
-            BooleanSupplier mayDropKeywords) {
+            QuotaCheck quota) {
         new Permissions(state, actor).check(request);
         MailboxDecisions mailboxes = new MailboxDecisions(state, time, quota);
-        MessageDecisions messages =
-                new MessageDecisions(state, history, quota, actor, mayDropKeywords);
+        MessageDecisions messages = new MessageDecisions(state, history, quota, actor);
         return switch (request) {
             case Request.CreateMailbox it -> mailboxes.create(it);
             case Request.DeleteMailbox it -> mailboxes.delete(it);

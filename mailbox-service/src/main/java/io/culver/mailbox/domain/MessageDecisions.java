@@ -25,7 +25,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,15 +35,9 @@ final class MessageDecisions {
     private final RecentChanges history;
     private final QuotaCheck quota;
     private final Actor actor;
-    private final BooleanSupplier mayDropKeywords;
 
-    MessageDecisions(
-            AccountState state,
-            RecentChanges history,
-            QuotaCheck quota,
-            Actor actor,
-            BooleanSupplier mayDropKeywords) {
-        this.mayDropKeywords = mayDropKeywords;
+    MessageDecisions(AccountState state, RecentChanges history, QuotaCheck quota, Actor actor) {
+
         this.state = state;
         this.history = history;
         this.quota = quota;
@@ -355,9 +348,7 @@ final class MessageDecisions {
     private void requireKeywords(MailboxState mailbox, Stream<Flag> flags) {
         List<Flag> added = flags.distinct().toList();
         Keywords known = mailbox.keywords();
-        if (!known.fit(added)
-                && !(known.usedBy(mailbox.messages()).fit(added)
-                        && mayDropKeywords.getAsBoolean())) {
+        if (!known.fit(added) && !known.usedBy(mailbox.messages()).fit(added)) {
             throw MailboxLimit.KEYWORDS.refusal();
         }
     }

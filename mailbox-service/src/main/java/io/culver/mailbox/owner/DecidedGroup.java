@@ -121,8 +121,7 @@ final class DecidedGroup {
                         time,
                         pending.actor(),
                         request,
-                        () -> environment.standardQuota(account),
-                        environment.mayDropKeywords());
+                        () -> environment.standardQuota(account));
         return add(pending, attempt.op(), decision, remembered);
     }
 

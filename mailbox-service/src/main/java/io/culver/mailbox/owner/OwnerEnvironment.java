@@ -12,7 +12,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -40,8 +39,7 @@ public record OwnerEnvironment(
         LogBounds bounds,
         Function<AccountId, QuotaLimits> standardQuotas,
         LargestAccount largest,
-        LogReceiver receiver,
-        BooleanSupplier mayDropKeywords) {
+        LogReceiver receiver) {
     public OwnerEnvironment {
         contents = guard.deleter(contents);
     }
@@ -76,20 +74,12 @@ public record OwnerEnvironment(
                 bounds,
                 _ -> standardQuota,
                 new LargestAccount(HeapShare.OF_THIS_PROCESS.heap(), metrics),
-                LogReceiver.NONE,
-                () -> true);
+                LogReceiver.NONE);
     }
 
-    /**
-     * The same for a node that serves accounts.
-     *
-     * @param dropsKeywords false beside nodes before 0.6, which refuse all mail for a mailbox that
-     *     has had too many keywords
-     */
-    public OwnerEnvironment serving(
-            Function<AccountId, QuotaLimits> quotas,
-            BooleanSupplier dropsKeywords,
-            LogReceiver other) {
+    /** The same for a node that serves accounts. */
+    public OwnerEnvironment serving(Function<AccountId, QuotaLimits> quotas, LogReceiver other) {
+
         return new OwnerEnvironment(
                 log,
                 snapshots,
@@ -105,8 +95,7 @@ public record OwnerEnvironment(
                 bounds,
                 quotas,
                 largest,
-                other,
-                dropsKeywords);
+                other);
     }
 
     OwnerEnvironment with(AccountLog other) {
@@ -125,8 +114,7 @@ public record OwnerEnvironment(
                 bounds,
                 standardQuotas,
                 largest,
-                receiver,
-                mayDropKeywords);
+                receiver);
     }
 
     OwnerEnvironment with(SnapshotStore other) {
@@ -145,8 +133,7 @@ public record OwnerEnvironment(
                 bounds,
                 standardQuotas,
                 largest,
-                receiver,
-                mayDropKeywords);
+                receiver);
     }
 
     QuotaLimits standardQuota(AccountId account) {

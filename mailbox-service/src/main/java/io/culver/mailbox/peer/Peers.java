@@ -123,21 +123,6 @@ public interface Peers {
         }
     }
 
-    /**
-     * Whether all connected nodes have reported this release or a later one. May call other nodes.
-     */
-    default boolean allRun(Release needed) {
-        return tooOld().isEmpty() && before(needed).isEmpty();
-    }
-
-    /** Whether a node is known to run an earlier release. One that does not answer is not. */
-    default boolean hasNodeBefore(Release release) {
-        return tooOld().isPresent()
-                || others().stream()
-                        .flatMap(it -> it.release().stream())
-                        .anyMatch(it -> it.isBefore(release));
-    }
-
     private Optional<Node> before(Release needed) {
         return others().stream()
                 .filter(node -> node.release().map(it -> it.isBefore(needed)).orElse(true))
@@ -145,8 +130,8 @@ public interface Peers {
     }
 
     /**
-     * Fails unless {@link #allRun} this release: with {@code CANNOT}, or with {@code UNAVAILABLE}
-     * if a node does not answer.
+     * Fails unless all ready nodes have reported this release or a later one: with {@code CANNOT},
+     * or with {@code UNAVAILABLE} if a node does not answer.
      *
      * @param use what needs the release, as the subject of a sentence
      */

@@ -1,9 +1,6 @@
 package io.culver.mailbox.watch;
 
 import io.culver.accounts.session.OpenSessions;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.model.Version;
 import io.culver.model.login.OpenSession;
 import io.culver.model.login.SessionEndReason;
@@ -62,43 +59,10 @@ public final class FrontEndSessions implements OpenSessions {
     /**
      * A connected front end.
      *
-     * @param sessions empty if it did not respond, or is of a version that does not count them
+     * @param sessions empty if it did not respond
      */
     public record FrontEnd(
-            String name, boolean responds, Optional<Long> sessions, Optional<Version> version) {
-        /**
-         * Front ends list their sessions since 0.2, and count them since 0.3. One that hangs looks
-         * like 0.1.
-         */
-        Release release() {
-            if (!responds) {
-                return Release.V0_1;
-            }
-            return version.map(Release::of)
-                    .orElse(sessions.isPresent() ? Release.V0_3 : Release.V0_2);
-        }
-    }
-
-    /**
-     * Fails with {@code CANNOT} while a connected front end runs a release before this one.
-     *
-     * @param use what needs the release, as the subject of a sentence
-     */
-    public void require(Release needed, String use) {
-        for (FrontEnd it : frontEnds()) {
-            if (it.release().isBefore(needed)) {
-                throw new MailException(
-                        MailError.CANNOT,
-                        "%s must wait until front end %s is upgraded: it runs %s%s, and %s is needed"
-                                .formatted(
-                                        use,
-                                        it.name(),
-                                        it.release(),
-                                        it.responds() ? "" : " or does not respond",
-                                        needed));
-            }
-        }
-    }
+            String name, boolean responds, Optional<Long> sessions, Optional<Version> version) {}
 
     /** The connected front ends, by one small response of each. */
     public List<FrontEnd> frontEnds() {

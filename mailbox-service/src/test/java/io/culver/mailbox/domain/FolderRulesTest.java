@@ -2,7 +2,6 @@ package io.culver.mailbox.domain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.limits.MailboxLimits;
@@ -11,7 +10,6 @@ import io.culver.model.Attempt;
 import io.culver.model.Flag;
 import io.culver.model.Flags;
 import io.culver.model.MailboxName;
-import io.culver.model.QuotaLimits;
 import io.culver.model.SpecialUse;
 import java.time.Instant;
 import java.util.List;
@@ -57,7 +55,7 @@ class FolderRulesTest {
     }
 
     @Test
-    void unusedKeywordsMakeRoomOnceAllNodesDropThem() {
+    void unusedKeywordsMakeRoom() {
         Story story = Story.with("a");
         for (int uid = 1; uid < 5; uid++) {
             story.append("a", many("round" + uid + "-"));
@@ -72,17 +70,6 @@ class FolderRulesTest {
                         new MailboxName("a"), List.of(story.message(1, Story.flags("new"))));
         Attempt attempt = Attempt.first(story.newOp());
         assertFalse(Outline.of(story.state()).decides(attempt, new Actor.Owner(), append));
-        assertInstanceOf(
-                Decision.Refuse.class,
-                Decider.decide(
-                        story.state(),
-                        story.history(),
-                        attempt,
-                        Instant.EPOCH,
-                        new Actor.Owner(),
-                        append,
-                        () -> QuotaLimits.NONE,
-                        () -> false));
         story.store("a", Story.uids(1, 1), Story.add("new"));
         assertEquals(
                 List.of(Flag.of("last1"), Flag.of("new")), story.mailbox("a").keywords().toList());

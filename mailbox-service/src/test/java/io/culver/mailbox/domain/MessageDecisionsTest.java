@@ -345,8 +345,7 @@ class MessageDecisionsTest {
                         Instant.EPOCH,
                         new Actor.Owner(),
                         append,
-                        () -> QuotaLimits.NONE,
-                        () -> true);
+                        () -> QuotaLimits.NONE);
 
         assertEquals(MailError.LIMIT, ((Decision.Refuse) decision).refusal().error());
     }

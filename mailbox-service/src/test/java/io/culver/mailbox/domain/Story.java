@@ -80,8 +80,7 @@ public final class Story {
     }
 
     Decision decide(Attempt attempt, Request request) {
-        return Decider.decide(
-                state, history, attempt, time, actor, request, () -> standardQuota, () -> true);
+        return Decider.decide(state, history, attempt, time, actor, request, () -> standardQuota);
     }
 
     public Answer grant(Request request) {

@@ -76,8 +76,7 @@ class UnchangedSinceCheckTest {
                         Instant.EPOCH,
                         new Actor.Owner(),
                         request(story, uids(1, 1), new ModSeq(seen.value() - 1), add("$Work")),
-                        () -> QuotaLimits.NONE,
-                        () -> true);
+                        () -> QuotaLimits.NONE);
 
         var nothing = assertInstanceOf(Decision.Nothing.class, decision);
         assertEquals(uids(1, 1), ((Answer.Stored) nothing.answer()).result().refused());

@@ -1,7 +1,6 @@
 package io.culver.mailbox.grpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.datastax.oss.driver.api.core.metadata.Node;
@@ -117,8 +116,6 @@ class ReleaseCheckTest {
         Peers peers = new Beside(Optional.empty());
 
         peers.requireNoneTooOld("This");
-        assertFalse(peers.hasNodeBefore(Release.latest()));
-        assertFalse(peers.allRun(Release.V0_5), "it could sweep held mail");
         MailException refusal =
                 assertThrows(MailException.class, () -> peers.require(Release.latest(), "This"));
         assertEquals(

@@ -176,8 +176,7 @@ public final class OwnerRig {
                 bounds,
                 _ -> QuotaLimits.NONE,
                 new LargestAccount(processHeap, metrics),
-                LogReceiver.NONE,
-                () -> true);
+                LogReceiver.NONE);
     }
 
     public AccountRemoval removals(AccountOwners node) {

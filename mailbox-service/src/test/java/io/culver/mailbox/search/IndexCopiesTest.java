@@ -9,7 +9,6 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.IndexManifest;
 import io.culver.mailbox.store.RetentionSetting;
@@ -261,7 +260,7 @@ class IndexCopiesTest {
 
     @Test
     void anAccountThatKeepsNoPastIsPurgedAtOnce() {
-        var wait = new PurgeDelay(Duration.ofDays(14), Peers.NONE, store.retentions());
+        var wait = new PurgeDelay(Duration.ofDays(14), store.retentions());
         assertEquals(Duration.ofDays(13), wait.of(ANNE));
         store.retentions()
                 .put(

@@ -17,8 +17,6 @@ import io.culver.proto.mailbox.v1.ReadAccountRequest;
 import io.culver.proto.mailbox.v1.ReleaseAccountRequest;
 import io.culver.proto.mailbox.v1.ReleaseAccountResponse;
 import io.culver.proto.mailbox.v1.WriteAccountResponse;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -157,7 +155,7 @@ public final class AccountMoves {
                 .setByOperator(terms.isByOperator())
                 .clearReplacesDeleted();
         AccountParts first = AccountParts.newBuilder().setBeginning(beginning).build();
-        if (checkBeginning(first).getDeleted() == 0) {
+        if (check(out -> out.accept(first)).getDeleted() == 0) {
             return beginning.build();
         }
         var hasEnd = new AtomicBoolean();
@@ -179,22 +177,6 @@ public final class AccountMoves {
                     "the account was deleted there, with changes that this state lacks: 'culver account undelete' restores it, and --replace gives it up for good");
         }
         return beginning.setReplacesDeleted(found.getDeleted()).build();
-    }
-
-    /** A service before 0.5 would silently drop parts of the account, such as legal holds. */
-    private CheckAccountResponse checkBeginning(AccountParts first) {
-        try {
-            CheckAccountResponse answer = check(out -> out.accept(first));
-            if (answer.getTakesHolds()) {
-                return answer;
-            }
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-                throw e;
-            }
-        }
-        throw new MailException(
-                MailError.CANNOT, "the destination must run 0.5 or later: upgrade it");
     }
 
     private <E extends Exception> CheckAccountResponse check(Parts<E> parts) throws E {

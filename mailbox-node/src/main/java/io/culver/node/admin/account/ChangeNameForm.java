@@ -4,7 +4,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NameForm;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
@@ -62,9 +61,6 @@ public record ChangeNameForm(
     public Result run(Call<SettingsTopic> on) {
         if (sets() && reset) {
             throw new MailException(MailError.INVALID, "give either --reset or a form");
-        }
-        if (sets()) {
-            on.topic().frontEnds().require(Release.V0_3, "A form of names");
         }
         if (sets() || reset) {
             on.topic()

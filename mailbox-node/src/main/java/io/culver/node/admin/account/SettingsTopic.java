@@ -9,7 +9,6 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.upkeep.MailSettings;
-import io.culver.mailbox.watch.FrontEndSessions;
 import io.culver.node.admin.listing.People;
 import io.culver.node.frame.api.Commands;
 import io.culver.node.frame.api.Topic;
@@ -25,7 +24,6 @@ public record SettingsTopic(
         AccountUidls uidls,
         Supplier<StoreLayout> layout,
         RetentionRange retentions,
-        FrontEndSessions frontEnds,
         ActingUsers actingUsers,
         SuspendedDomains suspended,
         Leavers leavers,
@@ -54,7 +52,6 @@ public record SettingsTopic(
                 mail.uidls(),
                 mail.store().layout(),
                 retentions,
-                core.watches().sessions(),
                 service.actingUsers(),
                 service.caches().suspended(),
                 service.recipients().leavers(),

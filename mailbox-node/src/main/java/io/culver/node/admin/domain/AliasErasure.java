@@ -3,11 +3,9 @@ package io.culver.node.admin.domain;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.store.Registry;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.round.Round;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.node.frame.api.ListIndex;
 import io.culver.proto.log.AuditLine;
 
@@ -20,10 +18,10 @@ public final class AliasErasure {
     private final ListIndex index;
     private final Accounts accounts;
 
-    AliasErasure(HostedDomains domains, Accounts accounts, Registry registry, Peers peers) {
+    AliasErasure(HostedDomains domains, Accounts accounts, Registry registry) {
         this.accounts = accounts;
         aliases = new ForeignAliases(registry, domains);
-        index = new ListIndex("alias-index", Release.V0_6, registry, peers, aliases::fill);
+        index = new ListIndex("alias-index", registry, aliases::fill);
         domains.watch(aliases);
     }
 

@@ -83,10 +83,7 @@ public record DomainTopic(
                         core.accounts().caches().addresses(),
                         access.dismissals(),
                         new AliasErasure(
-                                core.accounts().domains(),
-                                core.accounts().accounts(),
-                                registry,
-                                core.node().peers()),
+                                core.accounts().domains(), core.accounts().accounts(), registry),
                         groups.erasure(),
                         groups.index(),
                         new DeletionIndex(core.accounts().store().registry())),

@@ -4,7 +4,6 @@ import io.culver.mailbox.store.DataKey;
 import io.culver.mailbox.store.KeyChain;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -26,7 +25,6 @@ import java.util.function.Supplier;
         name = "encryption retire",
         audit = "retire-master-key",
         right = Right.SYSTEM,
-        needs = Release.V0_7,
         task = true,
         reportsProgress = true,
         atStandby = true,

@@ -6,7 +6,6 @@ import io.culver.model.AccountId;
 import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -27,7 +26,6 @@ import java.util.function.UnaryOperator;
         name = "encryption rotate",
         audit = "rotate-master-key",
         right = Right.SYSTEM,
-        needs = Release.V0_7,
         task = true,
         reportsProgress = true,
         atStandby = true,

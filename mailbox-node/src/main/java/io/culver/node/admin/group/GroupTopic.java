@@ -3,7 +3,6 @@ package io.culver.node.admin.group;
 import io.culver.accounts.hosting.GroupAddresses;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.round.Round;
-import io.culver.model.Release;
 import io.culver.node.admin.mailbox.MailboxTopic;
 import io.culver.node.frame.access.Access;
 import io.culver.node.frame.api.Commands;
@@ -47,9 +46,7 @@ public record GroupTopic(
                 erasure,
                 new ListIndex(
                         "group-index",
-                        Release.OLDEST_NEIGHBOUR,
                         core.accounts().store().registry(),
-                        core.node().peers(),
                         core.accounts().accounts().groups()::fillIndex));
     }
 

@@ -9,7 +9,6 @@ import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.round.Round;
-import io.culver.model.Release;
 import io.culver.node.frame.access.Access;
 import io.culver.node.frame.access.AccessTopic;
 import io.culver.node.frame.access.Administrators;
@@ -69,14 +68,7 @@ public record ListingTopic(
         AccountStore store = core.accounts().store();
         Consumer<Runnable> filling =
                 between -> new DeletionIndex(store.registry()).fill(store.directory(), between);
-        return List.of(
-                new ListIndex(
-                                DeletionIndex.COMPLETE,
-                                Release.V0_6,
-                                store.registry(),
-                                core.node().peers(),
-                                filling)
-                        .round());
+        return List.of(new ListIndex(DeletionIndex.COMPLETE, store.registry(), filling).round());
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
@@ -33,7 +32,6 @@ import java.util.stream.LongStream;
 @Description(
         name = "account restored-folders",
         right = Right.MAIL,
-        needs = Release.V0_6,
         task = true,
         reportsProgress = true,
         text = {

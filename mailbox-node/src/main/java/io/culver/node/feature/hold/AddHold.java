@@ -58,7 +58,7 @@ public record AddHold(
         }
         HoldTopic topic = on.topic();
         MatterName name = VisibleMatters.qualified(matter, on.caller());
-        topic.requireObeyed("'hold add'");
+
         Map<AccountId, LoginName> found = topic.named().find(name, accounts, ids);
         Matter placed =
                 topic.placing()

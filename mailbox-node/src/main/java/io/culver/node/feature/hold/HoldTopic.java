@@ -5,13 +5,11 @@ import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.DeletionGuard;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
-import io.culver.model.Release;
 import io.culver.node.feature.hold.store.HoldSites;
 import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.feature.hold.store.Matter;
@@ -52,7 +50,7 @@ public final class HoldTopic implements Topic {
     private final Releases releases;
     private final DailyCheck check;
     private final DeletionGuard guard;
-    private final Peers peers;
+
     private final AtomicInteger oversized = new AtomicInteger();
     private final AtomicInteger readdressed = new AtomicInteger();
     private final Neighbours neighbours;
@@ -100,7 +98,7 @@ public final class HoldTopic implements Topic {
         approvals = new Approvals(store, matters, access.callers(), access.access(), era, fourEyes);
         releases = new Releases(store, neighbours.files(), core.copy());
         check = new DailyCheck(store, states, core.mail().owners(), directory, changes, approvals);
-        peers = core.node().peers();
+
         Gauge.builder("culver_holds_readdressed", readdressed, AtomicInteger::get)
                 .register(core.node().meters());
         Gauge.builder("culver_holds_oversized", oversized, AtomicInteger::get)
@@ -109,19 +107,8 @@ public final class HoldTopic implements Topic {
         deletions.add(changes);
         core.accounts().accounts().names().onLoss(changes::renamed);
         access.dismissals().beforeTakingAway(store.matters()::takeFrom);
-        access.administrators().beforeAddingOfficer(this::prepareForOfficer);
-    }
-
-    /** Earlier versions cannot read a list of administrators in which one has the right. */
-    private void prepareForOfficer() {
-        requireObeyed("The right holds");
-        store.marks().markHolds();
-    }
-
-    /** Also fails while a node does not answer: it could be too old, and would sweep held mail. */
-    void requireObeyed(String use) {
-        peers.require(Release.V0_5, use);
-        sites().requireReady(use);
+        // Releases before 0.5 cannot read a list of administrators in which one has the right.
+        access.administrators().beforeAddingOfficer(store.marks()::markHolds);
     }
 
     public HoldStore store() {
@@ -169,10 +156,6 @@ public final class HoldTopic implements Topic {
     /** Waits for the standby. Customers are not told the names of buckets and sites. */
     List<String> warnings(List<AccountId> accounts, Caller caller) {
         List<String> all = new ArrayList<>(neighbours.bucketRisks().get());
-        if (!peers.areAllReady()) {
-            all.add(
-                    "a mailbox node is not ready: if it hangs with a version before 0.5, stop it, as it would ignore the hold");
-        }
         sites().awaitShipped(accounts).ifPresent(all::add);
         return all.isEmpty() || caller.hasAllDomains()
                 ? all

@@ -17,8 +17,6 @@ import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
-import io.culver.model.Release;
-import io.culver.node.feature.hold.store.HoldSites;
 import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.feature.transfer.follow.FollowedAccounts;
 import io.culver.node.feature.transfer.follow.SourcePasswords;
@@ -44,7 +42,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,8 +83,7 @@ public record TransferTopic(
             OutsideAddresses outside,
             SieveLanguage language,
             AllAccounts all,
-            AccessTrail trail,
-            Supplier<HoldSites> sites) {
+            AccessTrail trail) {
         Scratch.clear(process);
         AccountStore store = core.accounts().store();
         return new TransferTopic(
@@ -108,14 +104,11 @@ public record TransferTopic(
                 core.mail().owners(),
                 core.mail().store().accountLog(),
                 core.copy(),
-                services(core, catalogue, trail, sites));
+                services(core, catalogue, trail));
     }
 
     private static List<BindableService> services(
-            MailboxService core,
-            Catalogue catalogue,
-            AccessTrail trail,
-            Supplier<HoldSites> sites) {
+            MailboxService core, Catalogue catalogue, AccessTrail trail) {
         NodeEnvironment node = core.node();
         MailParts mail = core.mail();
         AccountStore store = core.accounts().store();
@@ -139,14 +132,12 @@ public record TransferTopic(
                         core.accounts().accounts(),
                         catalogue,
                         mail.lives(),
-                        new ArrivingHolds(holds, mail.store().accountLog(), node.peers(), sites),
+                        new ArrivingHolds(holds, mail.store().accountLog()),
                         core.threads(),
                         node.clock(),
                         node.random());
         Intents intents = here.users().intents();
         intents.finishBy(Intent.Kind.ARRIVAL, new ArrivalEnds(here)::finish);
-        // An earlier node may be writing the account again, without a claim.
-        intents.postpone(it -> it == Intent.Kind.ARRIVAL && !node.peers().allRun(Release.V0_6));
         return List.of(
                 new FollowingGrpcService(
                         names, followed, mail.identifiers(), new SourcePasswords(core.secrets())),

@@ -78,8 +78,7 @@ public record AccessTopic(
         AccountStore store = accounts.store();
         Clock clock = core.node().clock();
         RandomGenerator random = core.node().random();
-        var administrators =
-                new Administrators(store.registry(), core.node().peers(), clock, random);
+        var administrators = new Administrators(store.registry(), clock, random);
         ConsoleLogins logins = loginsOf(core.accounts(), clock, random);
         var links = new LoginLinks(store.registry(), clock, random);
         var demands = new LoginDemands(store.registry(), clock);

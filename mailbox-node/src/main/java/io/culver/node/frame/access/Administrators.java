@@ -2,14 +2,12 @@ package io.culver.node.frame.access;
 
 import io.culver.accounts.store.NameList;
 import io.culver.accounts.store.Registry;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.frame.api.ListIndex;
 import io.culver.node.frame.api.Suspension;
@@ -40,15 +38,9 @@ public final class Administrators {
     private volatile Suspension suspension = Suspension.NONE;
     private volatile Runnable beforeOfficer = () -> {};
 
-    Administrators(Registry registry, Peers peers, Clock clock, RandomGenerator random) {
+    Administrators(Registry registry, Clock clock, RandomGenerator random) {
         this.registry = registry;
-        this.index =
-                new ListIndex(
-                        "administrator-index",
-                        Release.OLDEST_NEIGHBOUR,
-                        registry,
-                        peers,
-                        this::fillIndex);
+        this.index = new ListIndex("administrator-index", registry, this::fillIndex);
         this.rows = new Table<>(registry, AccessSections.ADMINISTRATORS.at(), Administrator.class);
         this.links = new Table<>(registry, AccessSections.LINKED_ACCOUNTS.at(), Link.class);
         this.clock = clock;

@@ -31,7 +31,7 @@ public @interface Description {
      * The first release that understands it. It is refused until all mailbox nodes have reported
      * that one. The default asks no node.
      */
-    Release needs() default Release.V0_5;
+    Release needs() default Release.V0_7;
 
     /** Whether it changes nothing. Then it is a GET, and read-only administrators may call it. */
     boolean reads() default false;

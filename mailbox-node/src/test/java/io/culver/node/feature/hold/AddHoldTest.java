@@ -17,7 +17,6 @@ import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
 import io.culver.model.Octets;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
@@ -158,20 +157,14 @@ class AddHoldTest extends MatterRig {
     }
 
     @Test
-    void waitsForAnOldOrSilentNodeAndWarnsOfAnAbsentOne() {
+    void waitsForANodeThatIsTooOldButNotForASilentOne() {
         tooOld = Optional.of("old");
         refuses(CANNOT, "node old", () -> hold("order", ADA));
         refuses(CANNOT, "node old", () -> officer("counsel"));
 
         tooOld = Optional.empty();
         others = List.of(new Peers.Node("silent", Optional.empty(), false));
-        refuses(MailError.UNAVAILABLE, "node silent", () -> hold("order", ADA));
-        refuses(MailError.UNAVAILABLE, "node silent", () -> officer("counsel"));
-
-        others = List.of();
         assertEquals(List.of(), run(AddHold.of("order", ADA)).warnings());
-        areAllReady = false;
-        assertTrue(run(AddHold.of("order", ADA)).warnings().getFirst().contains("not ready"));
     }
 
     @Test

@@ -81,7 +81,6 @@ abstract class MatterRig {
     volatile Hook hook = Hook.NONE;
     volatile Optional<String> tooOld = Optional.empty();
     volatile List<Peers.Node> others = List.of();
-    volatile boolean areAllReady = true;
     MailboxNode node;
     AccountId ada;
     AccountId bob;
@@ -156,11 +155,6 @@ abstract class MatterRig {
         @Override
         public List<Peers.Node> others() {
             return others;
-        }
-
-        @Override
-        public boolean areAllReady() {
-            return areAllReady;
         }
     }
 

@@ -127,7 +127,7 @@ public final class JunkRig implements AutoCloseable {
                             QuotaLimits.NONE);
             owners =
                     new AccountOwners(
-                            environment.serving(_ -> QuotaLimits.NONE, () -> true, learning),
+                            environment.serving(_ -> QuotaLimits.NONE, learning),
                             DataSize.ofMebibytes(16));
             nodes.add(this);
         }

@@ -9,7 +9,6 @@ import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.StoredCredential;
 import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.domain.NewContents;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
@@ -17,6 +16,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.Release;
 import io.culver.node.feature.hold.ReleaseHold;
 import io.culver.node.feature.hold.ShowHold;
 import io.culver.node.feature.hold.store.MatterName;
@@ -210,25 +210,18 @@ class ShippedHoldsTest {
         assertFalse(pair.standby.keeps(ADA));
     }
 
+    /** The nodes of a primary of 0.7 read it before each new hold. */
     @Test
-    void holdsAndOfficersWaitForAllNodesOfTheStandby() {
+    void theStoredReportSaysThatTheStandbyObeysHolds() {
         pair.join();
-        assertRefused("until the standby reports", () -> pair.primary.hold("ada"));
-        standby().nodes = List.of(new Peers.Node("silent", Optional.empty(), true));
         pair.settle();
-        assertRefused("until the standby reports", () -> pair.primary.hold("ada"));
-        assertRefused(
-                "until the standby reports",
-                () -> pair.primary.run(HoldDesk.officer(ADAS), Caller.OPERATOR));
-        assertFalse(primary().raw.marks().hasHolds());
-        standby().nodes = List.of();
-        pair.settle();
-        assertEquals(List.of(), pair.primary.hold("ada"));
+
+        assertTrue(primary().here.rows().standbyReport().obeysHolds());
     }
 
     @Test
     void aStandbyThatIsTooOldCannotJoin() {
-        standby().release = 0;
+        standby().release = Release.V0_6.number();
 
         assertRefused("upgrade the standby", pair::join);
     }

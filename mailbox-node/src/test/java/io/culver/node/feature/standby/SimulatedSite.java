@@ -129,9 +129,6 @@ final class SimulatedSite implements AutoCloseable {
     /** What its new connections tell the other site. */
     int release = Release.latest().number();
 
-    /** Its other nodes. */
-    List<Peers.Node> nodes = List.of();
-
     /** What happens while a command waits. */
     Pause meanwhile = _ -> {};
 
@@ -459,11 +456,6 @@ final class SimulatedSite implements AutoCloseable {
 
         @Override
         public void onMove(Runnable listener) {}
-
-        @Override
-        public List<Peers.Node> others() {
-            return nodes;
-        }
     }
 
     private static final class NoSearch implements TextSearch {

@@ -193,7 +193,6 @@ final class SiteSimulation {
                                                 .toList(),
                                         it.lag(),
                                         it.leftOut(),
-                                        it.obeysHolds(),
                                         it.isEncrypted()));
                     }
                     disturb(true);

@@ -16,7 +16,6 @@ import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.accounts.store.memory.MemoryAccountStore;
-import io.culver.mailbox.peer.Peers;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -46,7 +45,7 @@ class CallersTest {
     private final ManualClock clock = new ManualClock();
     private final RandomGenerator random = new SplittableRandom(1);
     private final Administrators administrators =
-            new Administrators(store.registry(), Peers.NONE, clock, random);
+            new Administrators(store.registry(), clock, random);
     private final ConsoleLogins logins =
             new ConsoleLogins(
                     store.registry(),

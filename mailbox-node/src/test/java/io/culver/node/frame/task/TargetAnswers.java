@@ -1,11 +1,8 @@
 package io.culver.node.frame.task;
 
-import io.culver.mailbox.peer.Peers;
-import io.culver.model.AccountId;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
-import io.culver.model.ModSeq;
-import io.culver.model.Release;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.node.feature.standby.Hook;
 import io.culver.proto.mailbox.v1.CheckAccountResponse;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -15,39 +12,22 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Lets a test decide what the target of a move learns and answers. */
 final class TargetAnswers {
     private TargetAnswers() {}
 
-    /** One other node, which reports this release whenever 0.5 is required. */
-    static Peers peers(Supplier<Release> release) {
-        return new Peers() {
-            @Override
-            public boolean belongsElsewhere(AccountId account) {
-                return false;
-            }
-
-            @Override
-            public void announce(AccountId account, ModSeq seq) {}
-
-            @Override
-            public boolean sweep(AccountId account) {
-                return false;
-            }
-
-            @Override
-            public void onMove(Runnable listener) {}
-
-            @Override
-            public void require(Release needed, String use) {
-                if (needed == Release.V0_5 && release.get().isBefore(needed)) {
-                    throw new MailException(MailError.CANNOT, use + " needs " + needed);
-                }
-            }
-        };
+    /** A new store that takes a step before each call of a method. */
+    static Store before(String method, Runnable step) {
+        Hook hook =
+                (name, _, call) -> {
+                    if (name.equals(method)) {
+                        step.run();
+                    }
+                    return call.get();
+                };
+        return Hook.before(MemoryStore.open(), () -> hook);
     }
 
     /** Changes the responses to CheckAccount. */

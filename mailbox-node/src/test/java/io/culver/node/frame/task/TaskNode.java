@@ -76,11 +76,6 @@ final class TaskNode {
     record Counting(TaskNode node) implements Topic {}
 
     TaskNode(Store store, Clock clock, Path data, ClientInterceptor... calls) throws IOException {
-        this(store, Peers.NONE, clock, data, calls);
-    }
-
-    TaskNode(Store store, Peers peers, Clock clock, Path data, ClientInterceptor... calls)
-            throws IOException {
         String name = UUID.randomUUID().toString();
         PrivateFiles.createDirectories(data);
         channel = InProcessChannelBuilder.forName(name).build();
@@ -100,7 +95,7 @@ final class TaskNode {
                         new SearchServiceClient(Nodes.one(channel)),
                         IdentitySources.NONE,
                         NodeEnvironment.of(
-                                peers,
+                                Peers.NONE,
                                 clock,
                                 new SecureRandom(),
                                 new SimpleMeterRegistry(),

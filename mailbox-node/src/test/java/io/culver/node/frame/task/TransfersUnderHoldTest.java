@@ -1,7 +1,7 @@
 package io.culver.node.frame.task;
 
+import static io.culver.node.frame.task.TargetAnswers.before;
 import static io.culver.node.frame.task.TargetAnswers.checks;
-import static io.culver.node.frame.task.TargetAnswers.peers;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,15 +13,14 @@ import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailParts;
 import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.limits.RetentionLimits;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.CoreSections;
+import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
-import io.culver.model.Release;
 import io.culver.node.NodeCatalogue;
 import io.culver.node.feature.hold.store.Hold;
 import io.culver.node.feature.hold.store.HoldStore;
@@ -64,17 +63,11 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
     private static final AccountMoves.Terms REPLACING = new AccountMoves.Terms(true, false);
 
     private TaskNode elsewhere(ClientInterceptor... calls) throws IOException {
-        return elsewhere(Peers.NONE, calls);
+        return elsewhere(MemoryStore.open(), calls);
     }
 
-    private TaskNode elsewhere(Peers peers, ClientInterceptor... calls) throws IOException {
-        nodes.add(
-                new TaskNode(
-                        MemoryStore.open(),
-                        peers,
-                        clock,
-                        folder.resolve("other" + nodes.size()),
-                        calls));
+    private TaskNode elsewhere(Store store, ClientInterceptor... calls) throws IOException {
+        nodes.add(new TaskNode(store, clock, folder.resolve("other" + nodes.size()), calls));
         return nodes.getLast();
     }
 
@@ -160,13 +153,14 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
         var sweeps = new AtomicInteger();
         TaskNode target =
                 elsewhere(
-                        peers(() -> {
-                            if (has(nodes.getLast(), old)) {
-                                sweeps.incrementAndGet();
-                                var _ = hasAfterSweep(nodes.getLast(), old);
-                            }
-                            return Release.latest();
-                        }));
+                        before(
+                                "markHolds",
+                                () -> {
+                                    if (has(nodes.getLast(), old)) {
+                                        sweeps.incrementAndGet();
+                                        var _ = hasAfterSweep(nodes.getLast(), old);
+                                    }
+                                }));
 
         move(target);
 
@@ -296,24 +290,6 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
         assertNotMoved(target);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aTargetThatWouldSweepIsRefused(boolean isOneNode) throws IOException {
-        add("present", 10);
-        TaskNode target =
-                isOneNode
-                        ? elsewhere(peers(() -> Release.V0_4))
-                        : elsewhere(checks(it -> it.toBuilder().clearTakesHolds().build()));
-
-        String late = refuses(MailError.CANNOT, () -> move(target, REPLACING, () -> hold(home)));
-        assertNotMoved(target);
-
-        assertTrue(late.contains("0.5"), late);
-        byte[] pack = pack(OPERATOR);
-        assertEquals(late, refuses(MailError.CANNOT, () -> unpack(target, OPERATOR, pack, false)));
-        assertNotMoved(target);
-    }
-
     @Test
     void nothingReplacesADeletedOrErasedAccount() throws IOException {
         TaskNode target = elsewhere();
@@ -333,24 +309,22 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
         }
     }
 
-    /**
-     * The pack has a hold of its own, so the target asks its peers between the last check and the
-     * deletion.
-     */
+    /** The target reads its mark between the last check and the deletion. */
     @Test
     void norIfTheHoldComesAfterTheLastCheck() throws IOException {
         var answered =
                 new AtomicInteger(); // one check for the first arrival, and two for the second
-        Peers peers =
-                peers(() -> {
-                    if (answered.compareAndSet(3, 0)) {
-                        hold(nodes.getLast());
-                    }
-                    return Release.latest();
-                });
+        Store store =
+                before(
+                        "release",
+                        () -> {
+                            if (answered.compareAndSet(3, 0)) {
+                                hold(nodes.getLast());
+                            }
+                        });
         TaskNode target =
                 elsewhere(
-                        peers,
+                        store,
                         checks(it -> {
                             answered.incrementAndGet();
                             return it;

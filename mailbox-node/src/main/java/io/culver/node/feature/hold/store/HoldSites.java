@@ -10,14 +10,6 @@ public interface HoldSites {
     HoldSites NONE = new HoldSites() {};
 
     /**
-     * Fails with {@code CANNOT} while a standby runs a version that knows no holds. Is called
-     * before a hold or an officer is stored.
-     *
-     * @param use the subject of the refusal's sentence
-     */
-    default void requireReady(String use) {}
-
-    /**
      * Waits a short time until the standby has the holds of these accounts. Returns a warning if it
      * may lack them.
      */

@@ -99,7 +99,8 @@ public final class SitePassCodec {
                         .setPass(pass.pass())
                         .addAllChanges(pass.stored().stream().map(SitePassCodec::encode).toList())
                         .setLeftOut(pass.leftOut())
-                        .setObeysHolds(pass.obeysHolds())
+                        // A primary of 0.7 would refuse new holds without it.
+                        .setObeysHolds(true)
                         .setIsEncrypted(pass.isEncrypted());
         pass.lag().ifPresent(it -> message.setLag(it.toMillis()));
         return message.build();
@@ -157,7 +158,6 @@ public final class SitePassCodec {
                 it.getChangesList().stream().map(SitePassCodec::decode).toList(),
                 it.hasLag() ? Optional.of(Duration.ofMillis(it.getLag())) : Optional.empty(),
                 it.getLeftOut(),
-                it.getObeysHolds(),
                 it.getIsEncrypted());
     }
 }

@@ -5,7 +5,6 @@ import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
-import io.culver.model.Release;
 import io.culver.node.feature.hold.store.Countdown;
 import io.culver.node.feature.hold.store.Hold;
 import io.culver.node.feature.hold.store.Holds;
@@ -32,9 +31,8 @@ import org.slf4j.LoggerFactory;
 public record ShippedHolds(StandbyNode node) {
     private static final Logger log = LoggerFactory.getLogger(ShippedHolds.class);
 
-    /** Makes sure that no node of this site deletes what a hold keeps. */
-    public void requireObeyed() {
-        node.core().node().peers().require(Release.V0_5, "A record of the other site");
+    /** Shuts out the releases that would delete what a hold keeps. */
+    public void markStore() {
         if (!node.store().marks().hasHolds()) {
             node.store().marks().markHolds();
         }
@@ -43,7 +41,7 @@ public record ShippedHolds(StandbyNode node) {
     /** Keeps an account that the primary keeps, as the hold's row may come in a later pass. */
     void expect(AccountId account) {
         if (!node.owners().guard().keeps(account)) {
-            requireObeyed();
+            markStore();
             restart(account);
         }
     }
@@ -51,7 +49,7 @@ public record ShippedHolds(StandbyNode node) {
     /** To be called before a shipped row of the registry is changed. */
     void beforeWriting(RecordKey key, Optional<Octets> before, Optional<Octets> next) {
         if (HoldRows.isSecret(key)) {
-            requireObeyed();
+            markStore();
         }
         if (!HoldRows.isHold(key)) {
             return;

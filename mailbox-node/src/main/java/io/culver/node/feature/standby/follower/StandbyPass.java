@@ -1,7 +1,6 @@
 package io.culver.node.feature.standby.follower;
 
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.feature.standby.link.LinkFailure;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.SiteLimits;
@@ -156,7 +155,7 @@ public final class StandbyPass {
         Map<Integer, String> seen =
                 parts.stream().collect(Collectors.toMap(it -> it, changes.passes()::get));
         Duration ahead = Duration.between(timeOf(changes), begun);
-        boolean obeysHolds = node.core().node().peers().allRun(Release.V0_5);
+
         int from = 0;
         do {
             int to = Math.min(stored.size(), from + SiteLimits.PER_CALL);
@@ -167,7 +166,6 @@ public final class StandbyPass {
                             stored.subList(from, to),
                             after.time().map(it -> Duration.between(it, node.now()).minus(ahead)),
                             after.leftOut(),
-                            obeysHolds,
                             node.here().isEncrypted()));
             from = to;
         } while (from < stored.size());

@@ -105,7 +105,6 @@ public interface Primary extends AutoCloseable {
      * @param stored the changes that need not be listed any more
      * @param lag the age of the standby's time of completeness; absent if it has none
      * @param leftOut how many accounts and records the standby leaves out
-     * @param obeysHolds whether all its nodes obey legal holds
      */
     record Confirmation(
             Map<Integer, String> seen,
@@ -113,7 +112,6 @@ public interface Primary extends AutoCloseable {
             List<Pending> stored,
             Optional<Duration> lag,
             long leftOut,
-            boolean obeysHolds,
             boolean isEncrypted) {}
 
     /** The status of an account at the primary. */

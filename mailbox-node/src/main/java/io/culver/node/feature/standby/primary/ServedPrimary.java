@@ -49,7 +49,7 @@ import java.util.function.Function;
  * Answers one caller of the port. A call of the standby writes no mail.
  *
  * @param contents also reads what is in a bucket
- * @param release the {@link Release#number} of the caller; zero before 0.5
+ * @param release the {@link Release#number} of the caller
  */
 public record ServedPrimary(
         SiteRecords records,
@@ -103,11 +103,12 @@ public record ServedPrimary(
         return checked(isStandbyOf(recent) ? recent : here().site().current());
     }
 
-    /** An older standby would sweep what a legal hold keeps, and refuse newer records. */
+    /** An older standby could not read the chunks that it gets. */
     private void requireRecentCaller() {
         if (release < Release.OLDEST_NEIGHBOUR.number()) {
             throw new LinkFailure(
-                    "The primary needs a standby of version 0.5 or later: upgrade the standby");
+                    "The primary needs a standby of version %s or later: upgrade the standby"
+                            .formatted(Release.OLDEST_NEIGHBOUR));
         }
     }
 
@@ -248,12 +249,7 @@ public record ServedPrimary(
                     }
                 });
         return new SiteRows.StandbyReport(
-                passes,
-                now,
-                pass.lag().map(now::minus),
-                pass.leftOut(),
-                pass.obeysHolds(),
-                pass.isEncrypted());
+                passes, now, pass.lag().map(now::minus), pass.leftOut(), true, pass.isEncrypted());
     }
 
     /**

@@ -3,13 +3,10 @@ package io.culver.node.feature.standby.primary;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.node.feature.hold.store.HoldSites;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.store.HoldRows;
-import io.culver.node.feature.standby.store.Site;
 import io.culver.node.feature.standby.store.SiteStore;
 import io.culver.storage.Parallel;
 import java.time.Clock;
@@ -21,19 +18,6 @@ import java.util.Optional;
 /** Checks at a primary that its standby will obey a new legal hold. */
 public record StandbyHolds(SiteStore here, Clock clock, Pause pause) implements HoldSites {
     private static final Duration POLL = Duration.ofMillis(100);
-
-    /** A standby that is only invited has no mail, and cannot join with an earlier version. */
-    @Override
-    public void requireReady(String use) {
-        boolean hasJoined =
-                here.site().current().standby().flatMap(Site.Standby::token).isPresent();
-        if (hasJoined && !here.rows().standbyReport().obeysHolds()) {
-            throw new MailException(
-                    MailError.CANNOT,
-                    use
-                            + " must wait until the standby reports version 0.5 on all its nodes: upgrade and start it, or run 'culver site remove'");
-        }
-    }
 
     @Override
     public int term() {

@@ -14,7 +14,6 @@ import io.culver.node.feature.standby.follower.ShippedHolds;
 import io.culver.node.feature.standby.follower.StandbyNode;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.Survey;
-import io.culver.node.feature.standby.primary.StandbyHolds;
 import io.culver.node.feature.standby.store.HoldRows;
 import io.culver.node.feature.standby.store.SiteRecords;
 import java.nio.charset.StandardCharsets;
@@ -68,9 +67,7 @@ record LostHolds(Rescue rescue) {
 
     private void bringHolds(Survey.Found found, Instant replaced) {
         StandbyNode node = rescue.node();
-        new StandbyHolds(node.here(), node.core().node().clock(), node::pause)
-                .requireReady("The rescue");
-        new ShippedHolds(node).requireObeyed();
+        new ShippedHolds(node).markStore();
         RecordKey key = found.key();
         AccountId account = SiteRecords.id(key.name());
         Optional<Holds> there = found.row().flatMap(it -> HoldRows.read(key, it, Holds.class));

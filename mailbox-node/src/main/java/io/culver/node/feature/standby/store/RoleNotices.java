@@ -1,9 +1,7 @@
 package io.culver.node.feature.standby.store;
 
 import io.culver.accounts.store.Registry;
-import io.culver.mailbox.peer.Peers;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.node.frame.api.Table;
 import java.time.Clock;
 import java.time.Duration;
@@ -25,14 +23,14 @@ public final class RoleNotices {
     public record Notice(long number) {}
 
     private final Table<Notice> table;
-    private final Peers peers;
+
     private final Clock clock;
     private volatile Optional<Long> known = Optional.empty();
     private volatile Instant tried = Instant.EPOCH;
 
-    RoleNotices(Registry registry, Peers peers, Clock clock) {
+    RoleNotices(Registry registry, Clock clock) {
         table = new Table<>(registry, SiteSections.NOTICE.at(), Notice.class);
-        this.peers = peers;
+
         this.clock = clock;
     }
 
@@ -55,9 +53,9 @@ public final class RoleNotices {
         return known;
     }
 
-    /** False in any doubt. Nodes before 0.6 give no notices. */
+    /** False in any doubt. */
     boolean isLast(long number) {
-        return peers.allRun(Release.V0_6) && tryReading().equals(Optional.of(number));
+        return tryReading().equals(Optional.of(number));
     }
 
     private Optional<Long> tryReading() {

@@ -42,7 +42,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
      * @param time when the confirmation arrived
      * @param complete the standby's time of completeness, by the primary's clock
      * @param leftOut how many accounts and records the standby leaves out
-     * @param obeysHolds whether all its nodes obey legal holds
+     * @param obeysHolds true in each confirmation; nodes of 0.7 refuse new holds without it
      */
     public record StandbyReport(
             List<String> passes,

@@ -49,7 +49,7 @@ public final class SiteStore {
         boolean isOnlyNode =
                 node.peers().equals(Peers.NONE)
                         && plain.layout().get().kind() != StoreLayout.Kind.CASSANDRA;
-        var notices = new RoleNotices(accounts.registry(), node.peers(), node.clock());
+        var notices = new RoleNotices(accounts.registry(), node.clock());
         site = new KnownSite(rows.sites(), notices, plain.marks(), node.clock(), isOnlyNode);
         suspension = new StoredSuspension(accounts.registry(), site, node.random());
         formers = new FormerPrimaries(rows, site, node.clock());

@@ -117,7 +117,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     private static CheckAccountResponse encode(ArrivalCheck.Result result) {
         return CheckAccountResponse.newBuilder()
                 .setDeleted(result.deleted().value())
-                .setTakesHolds(true)
+                .setTakesHolds(true) // 0.7 sends no account without it
                 .setContinuesDeleted(result.continuesDeleted())
                 .build();
     }

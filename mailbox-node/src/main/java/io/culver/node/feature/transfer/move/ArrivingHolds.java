@@ -1,45 +1,33 @@
 package io.culver.node.feature.transfer.move;
 
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.model.Release;
 import io.culver.node.feature.hold.store.Hold;
-import io.culver.node.feature.hold.store.HoldSites;
 import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.frame.api.Table;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Places the legal holds of accounts that arrive. They are stored before an account gets its names,
  * so that it is never without them. If it gets none, they are withdrawn, as they would bar every
  * further attempt.
  */
-public record ArrivingHolds(
-        HoldStore store, AccountLog logs, Peers peers, Supplier<HoldSites> sites) {
-    /** Names no hold, as administrators may read refusals. */
-    private static final String USE = "This account's arrival";
+public record ArrivingHolds(HoldStore store, AccountLog logs) {
 
     /** The ids of the matters whose holds came with an account that may have no names yet. */
     public record Unconfirmed(List<String> matters) {}
 
-    /**
-     * Fails with {@code CANNOT} unless the caller may place holds, and all nodes and sites obey
-     * them.
-     */
+    /** Fails with {@code CANNOT} unless the caller may place holds. */
     void requireWelcome(AccountPart.Terms terms) {
         if (!terms.isByOperator()) {
             throw new MailException(
                     MailError.CANNOT, "The account cannot be transferred now: ask the operator");
         }
-        peers.require(Release.V0_5, USE);
-        sites.get().requireReady(USE);
     }
 
     void place(AccountId account, Octets carried) {

@@ -14,7 +14,6 @@ import io.culver.model.EntryId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Release;
 import io.culver.storage.catalogue.Catalogue;
 import java.time.Clock;
 import java.util.Optional;
@@ -54,8 +53,6 @@ public record Destination(
         if (beginning.isUnderHold()) {
             holds.requireWelcome(beginning.terms());
         }
-        // Earlier nodes obey no claim, so two attempts could delete each other's mail.
-        holds.peers().require(Release.V0_6, "The arrival of an account");
         return earlier.filter(it ->
                         it.isClosed()
                                 && deletion.filter(users.deletion()::isRestorable).isPresent())
