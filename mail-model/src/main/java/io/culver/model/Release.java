@@ -1,5 +1,6 @@
 package io.culver.model;
 
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,8 @@ public enum Release {
 
     /** The oldest release whose mailbox nodes work beside this one. Raise it with each release. */
     public static final Release OLDEST_NEIGHBOUR = V0_7;
+
+    private static final int MINORS = 1_000;
 
     private final int major;
     private final int minor;
@@ -40,17 +43,41 @@ public enum Release {
 
     /**
      * The release of a store's mark, from its {@link #number}. Release 0.7 sends and stores none,
-     * which is 0. A later release than this one must have been refused before.
+     * which is 0. A later release than this one counts as this one.
      */
     public static Release ofMark(int number) {
         return Stream.of(values())
-                .filter(it -> it.number() <= number)
-                .reduce(V0_7, (a, b) -> a.isBefore(b) ? b : a);
+                .filter(it -> V0_7.isBefore(it) && it.number() <= number)
+                .reduce(V0_7, (_, later) -> later);
+    }
+
+    /**
+     * Why a store with this mark cannot take data of a store with another one; empty if it can.
+     *
+     * @param mark the {@link #number} of the other mark, which may be of an unknown release
+     */
+    public Optional<String> refusalOf(int mark) {
+        if (mark <= number()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "has the formats of %s.%s, and the store that is to take them only those of %s: upgrade it, and run 'culver cluster finalize-upgrade' there"
+                        .formatted(mark / MINORS, mark % MINORS, this));
+    }
+
+    /**
+     * Fails with {@code CANNOT} if there is a {@linkplain #refusalOf refusal} of an account's mark.
+     */
+    public void requireFormatsOf(int mark) {
+        refusalOf(mark)
+                .ifPresent(it -> {
+                    throw new MailException(MailError.CANNOT, "The account " + it);
+                });
     }
 
     /** Higher for each later release, also for one that the reader does not know. */
     public int number() {
-        return 1_000 * major + minor;
+        return MINORS * major + minor;
     }
 
     public boolean isBefore(Release other) {

@@ -387,6 +387,7 @@ public final class MailboxNode implements AutoCloseable {
                 tasks,
                 objects,
                 sites::servesNoUsers,
+                sites.upgrade(),
                 events.webhooks()::slowServers,
                 () ->
                         Stream.concat(keys.missing().stream(), encryption.missing().stream())

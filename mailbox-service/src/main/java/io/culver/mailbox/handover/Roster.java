@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The processes that are connected to this mailbox node, and those that it has lost. It is in
@@ -129,17 +130,23 @@ public final class Roster {
      *
      * @param use what needs the release, as the subject of a sentence
      */
-    public synchronized void require(Release needed, String use) {
-        for (Member it : connected) {
-            boolean isEarlier =
-                    it.version.map(version -> Release.of(version).isBefore(needed)).orElse(true);
-            if (isEarlier && it.role.equals("mailbox")) {
-                throw new MailException(
-                        MailError.CANNOT,
-                        "%s must wait until mailbox node %s is upgraded or stopped: it is connected to this node, and %s is needed"
-                                .formatted(use, it.name, needed));
-            }
+    public void require(Release needed, String use) {
+        Optional<Member> node = before(needed).filter(it -> it.role.equals("mailbox")).findFirst();
+        if (node.isPresent()) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "%s must wait until mailbox node %s is upgraded or stopped: it is connected to this node, and %s is needed"
+                            .formatted(use, node.get().name, needed));
         }
+    }
+
+    /** The processes that run an earlier release or name none, also those that are stopping. */
+    public synchronized Stream<Member> before(Release release) {
+        return List.copyOf(connected).stream()
+                .filter(it ->
+                        it.version
+                                .map(version -> Release.of(version).isBefore(release))
+                                .orElse(true));
     }
 
     /** Oldest first. */

@@ -101,6 +101,8 @@ public final class AccountFromBackup {
                     };
             try (Store store = opened.store();
                     ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                // The pack gets the mark of this temporary store.
+                ClusterSurvey.markOf(plan.schema()).ifPresent(store.marks()::raiseTo);
                 var restored =
                         new RestoredStore(
                                 objects.map(it -> withBuckets(store, it, threads)).orElse(store),

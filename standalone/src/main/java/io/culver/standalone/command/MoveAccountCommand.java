@@ -2,6 +2,7 @@ package io.culver.standalone.command;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
+import io.culver.node.feature.transfer.Destinations;
 import io.culver.node.feature.transfer.MoveAccounts;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.AdministrationFiles;
@@ -76,6 +77,7 @@ final class MoveAccountCommand implements Callable<Integer> {
                 return 0;
             }
             try (AdministrationClient other = AdministrationClient.open(target)) {
+                Destinations.requireRecent(other.channel());
                 for (String name : accounts.names(client)) {
                     var progress = new MoveProgress(name, spec.commandLine().getErr());
                     new AccountMoves(client)

@@ -2,18 +2,23 @@ package io.culver.standalone.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
+import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.model.Version;
 import io.culver.node.admin.cluster.CheckCluster;
 import io.culver.node.admin.cluster.ClusterState;
+import io.culver.node.admin.cluster.FinalizeUpgrade;
 import io.culver.node.admin.cluster.ShowCluster;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.config.Settings;
 import io.culver.storage.StoreLayout;
+import io.culver.storage.StoreMarks;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
@@ -92,6 +97,37 @@ class ClusterStatusTest {
                     state.get().health().faults().stream()
                             .anyMatch(it -> it.part().equals("search")));
         }
+    }
+
+    @Test
+    void anUpgradeIsNotFinalizedWhileANodeIsAway() throws IOException {
+        var processes = TrustedProcesses.in(folder.resolve("certificates"), Instant.now());
+        try (CulverServer node = start(processes, ProcessRole.MAILBOX, first)) {
+            var client = new OperationsClient(node.administration().orElseThrow().channel());
+            StoreMarks marks = node.node().orElseThrow().core().mail().store().marks();
+            marks.lowerTo(Release.V0_7);
+            awaitRefusal(client, "mailbox node 127.0.0.1:" + second + " does not answer");
+
+            try (var _ = start(processes, ProcessRole.MAILBOX, second)) {
+                awaitRefusal(client, "search node 127.0.0.1:" + search + " does not answer");
+            }
+
+            assertEquals(Release.V0_7, marks.release());
+        }
+    }
+
+    private static void awaitRefusal(OperationsClient client, String reason) {
+        Eventually.eventually(() ->
+                client.run(new ShowCluster())
+                        .upgrade()
+                        .flatMap(ClusterState.UpgradeState::obstacle)
+                        .orElse("")
+                        .contains(reason));
+        String refusal =
+                String.valueOf(
+                        assertThrows(MailException.class, () -> client.run(new FinalizeUpgrade()))
+                                .getMessage());
+        assertTrue(refusal.contains(reason), refusal);
     }
 
     private CulverServer start(TrustedProcesses processes, ProcessRole role, int port)

@@ -5,6 +5,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.proto.IdCodec;
 import io.culver.proto.Responses;
 import io.culver.proto.client.ServiceCalls;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 
 /**
@@ -58,6 +60,13 @@ public final class AccountMoves {
     public interface Opener {
         InputStream open() throws IOException;
     }
+
+    /**
+     * How an account may arrive.
+     *
+     * @param mark the number of the release whose formats the service takes
+     */
+    private record Agreement(AccountBeginning beginning, int mark) {}
 
     /** Passes on the parts of an account. */
     private interface Parts<E extends Exception> {
@@ -110,7 +119,7 @@ public final class AccountMoves {
                 to,
                 progress,
                 out -> {
-                    read(request, login, out);
+                    read(request.setTakesMark(Release.latest().number()), login, out);
                 });
     }
 
@@ -132,7 +141,7 @@ public final class AccountMoves {
         try (InputStream in = from.open()) {
             beginning = PackedAccount.beginning(in, file).toBuilder().setMayBeOutdated(true);
         }
-        AccountBeginning agreed = agree(beginning, terms, whole);
+        AccountBeginning agreed = agree(beginning, terms, _ -> whole).beginning();
         try (ArrivalCall<WriteAccountResponse> arrival =
                 new ArrivalCall<>(streams().writeAccount())) {
             var dropped = new DroppedParts();
@@ -147,26 +156,32 @@ public final class AccountMoves {
     /**
      * Returns the beginning with which the account may arrive here. If a deleted account is in its
      * way, the service first checks all but the messages, as it must remove that one to write this.
+     *
+     * @param whole the account, for a service with a mark
      */
-    private <E extends Exception> AccountBeginning agree(
-            AccountBeginning.Builder beginning, Terms terms, Parts<E> whole) throws E {
+    private <E extends Exception> Agreement agree(
+            AccountBeginning.Builder beginning, Terms terms, IntFunction<Parts<E>> whole) throws E {
         beginning
                 .setKeepsRights(terms.keepsRights())
                 .setByOperator(terms.isByOperator())
                 .clearReplacesDeleted();
         AccountParts first = AccountParts.newBuilder().setBeginning(beginning).build();
-        if (check(out -> out.accept(first)).getDeleted() == 0) {
-            return beginning.build();
+        CheckAccountResponse answer = check(out -> out.accept(first));
+        // A service of 0.7 would not notice the mark of a pack.
+        Release.ofMark(answer.getMark()).requireFormatsOf(beginning.getMark());
+        if (answer.getDeleted() == 0) {
+            return new Agreement(beginning.build(), answer.getMark());
         }
         var hasEnd = new AtomicBoolean();
         CheckAccountResponse found =
                 check(out -> {
                     out.accept(first);
-                    whole.sendTo(it -> {
-                        checkHolds(terms.isByOperator(), it);
-                        hasEnd.compareAndSet(false, isEnd(it));
-                        out.accept(it.toBuilder().clearBeginning().clearContents().build());
-                    });
+                    whole.apply(answer.getMark())
+                            .sendTo(it -> {
+                                checkHolds(terms.isByOperator(), it);
+                                hasEnd.compareAndSet(false, isEnd(it));
+                                out.accept(it.toBuilder().clearBeginning().clearContents().build());
+                            });
                 });
         if (!hasEnd.get()) {
             throw new MailException(MailError.INVALID, "The end of the account is missing");
@@ -176,7 +191,8 @@ public final class AccountMoves {
                     MailError.ALREADY_EXISTS,
                     "the account was deleted there, with changes that this state lacks: 'culver account undelete' restores it, and --replace gives it up for good");
         }
-        return beginning.setReplacesDeleted(found.getDeleted()).build();
+        return new Agreement(
+                beginning.setReplacesDeleted(found.getDeleted()).build(), answer.getMark());
     }
 
     private <E extends Exception> CheckAccountResponse check(Parts<E> parts) throws E {
@@ -230,23 +246,28 @@ public final class AccountMoves {
         // An earlier move may have brought it to a place that has lost it since.
         boolean isHeld = LogEnd.read(client, account).isHeld();
         var there = new AccountMoves(target);
-        AccountBeginning agreed =
+        Agreement agreed =
                 there.agree(
                         AccountBeginning.newBuilder()
                                 .setAccountId(IdCodec.encode(account))
                                 .setMayBeOutdated(isHeld),
                         terms,
-                        out -> {
-                            read(ReadAccountRequest.newBuilder().setWhole(true), login, out);
-                        });
+                        mark ->
+                                out ->
+                                        read(
+                                                ReadAccountRequest.newBuilder()
+                                                        .setWhole(true)
+                                                        .setTakesMark(mark),
+                                                login,
+                                                out));
         try (ArrivalCall<WriteAccountResponse> arrival =
                 new ArrivalCall<>(there.streams().writeAccount())) {
-            var rest = ReadAccountRequest.newBuilder();
+            var rest = ReadAccountRequest.newBuilder().setTakesMark(agreed.mark());
             var dropped = new DroppedParts();
             Consumer<AccountParts> both =
                     new MessageCount(progress)
                             .andThen(dropped)
-                            .andThen(parts -> arrival.write(with(agreed, parts)))
+                            .andThen(parts -> arrival.write(with(agreed.beginning(), parts)))
                             .andThen(parts ->
                                     parts.getObjectsList()
                                             .forEach(it -> rest.addKnownObjects(it.getObjectId())));

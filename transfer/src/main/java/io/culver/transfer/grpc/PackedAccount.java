@@ -6,6 +6,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.proto.IdCodec;
 import io.culver.proto.NameCodec;
 import io.culver.proto.mailbox.v1.AccountBeginning;
@@ -40,6 +41,10 @@ import java.util.zip.CRC32C;
 public final class PackedAccount {
     private static final byte[] FORMAT =
             "Culver account, format 1\n".getBytes(StandardCharsets.US_ASCII);
+
+    /** For an account whose beginning has a mark after 0.7. That release refuses only this line. */
+    private static final byte[] MARKED_FORMAT =
+            "Culver account, format 2\n".getBytes(StandardCharsets.US_ASCII);
 
     /** Messages are smaller, as gRPC has sent them. */
     private static final int MESSAGE_OCTETS_MAX = 32 << 20;
@@ -97,7 +102,7 @@ public final class PackedAccount {
             OutputStream to, LongConsumer progress, Consumer<Consumer<AccountParts>> account)
             throws IOException {
         var out = new DataOutputStream(new BufferedOutputStream(to, 1 << 20));
-        out.write(FORMAT);
+
         var crc = new CRC32C();
         try {
             account.accept(new MessageCount(progress).andThen(message -> write(message, crc, out)));
@@ -111,6 +116,12 @@ public final class PackedAccount {
         byte[] octets = message.toByteArray();
         crc.update(octets);
         try {
+            if (message.hasBeginning()) {
+                out.write(
+                        Release.ofMark(message.getBeginning().getMark()) == Release.V0_7
+                                ? FORMAT
+                                : MARKED_FORMAT);
+            }
             out.writeInt(octets.length);
             out.write(octets);
             out.writeInt((int) crc.getValue());
@@ -147,7 +158,8 @@ public final class PackedAccount {
     static void read(InputStream from, String file, long count, Consumer<AccountParts> consumer)
             throws IOException {
         var in = new DataInputStream(new BufferedInputStream(from, 1 << 20));
-        if (!Arrays.equals(in.readNBytes(FORMAT.length), FORMAT)) {
+        byte[] line = in.readNBytes(FORMAT.length);
+        if (!Arrays.equals(line, FORMAT) && !Arrays.equals(line, MARKED_FORMAT)) {
             throw new MailException(
                     MailError.INVALID, file + " is no file of 'culver account pack'");
         }

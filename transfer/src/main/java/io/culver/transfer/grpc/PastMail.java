@@ -4,6 +4,7 @@ import io.culver.model.AccountId;
 import io.culver.model.ListedMailbox;
 import io.culver.model.LoginName;
 import io.culver.model.MessageRow;
+import io.culver.model.Release;
 import io.culver.proto.IdCodec;
 import io.culver.proto.MailboxCodec;
 import io.culver.proto.Responses;
@@ -39,6 +40,7 @@ public final class PastMail {
         return ReadPastRequest.newBuilder()
                 .setLogin(login.value())
                 .setTime(time.toEpochMilli())
+                .setTakesMark(Release.latest().number())
                 .build();
     }
 

@@ -126,7 +126,8 @@ class ClusterPageTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
-                                DEGRADED));
+                                DEGRADED,
+                                Optional.empty()));
         for (String part :
                 List.of(
                         "DEGRADED: users are served",

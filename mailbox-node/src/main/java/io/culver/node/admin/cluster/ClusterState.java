@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param version that of the node which has made this report
  * @param copySince when this store was restored from a backup, until it is declared the original
  * @param lastBackup when it began; absent before the first one
+ * @param upgrade absent if the store does not respond
  */
 public record ClusterState(
         boolean oneProcess,
@@ -29,7 +30,8 @@ public record ClusterState(
         Optional<Version> version,
         Optional<Instant> copySince,
         Optional<Instant> lastBackup,
-        Health health) {
+        Health health,
+        Optional<UpgradeState> upgrade) {
     public enum Readiness {
         READY,
         JOINING,
@@ -68,6 +70,13 @@ public record ClusterState(
      * @param nodes empty for a store in this process
      */
     public record StoreState(StoreLayout.Kind kind, boolean responds, List<StoreNode> nodes) {}
+
+    /**
+     * Whether {@code cluster finalize-upgrade} has ended the rollback.
+     *
+     * @param obstacle why it would be refused; absent if it is due, or done
+     */
+    public record UpgradeState(boolean finalized, Optional<String> obstacle) {}
 
     public record StoreNode(String name, String datacenter, String rack, boolean up) {}
 

@@ -18,7 +18,6 @@ import io.culver.node.frame.api.Topic;
 import io.culver.node.frame.task.OpenTasks;
 import io.culver.node.frame.task.TaskTopic;
 import io.culver.storage.StoreLayout;
-import io.culver.storage.StoreMarks;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +33,7 @@ public record ClusterTopic(
         Peers peers,
         Watches watches,
         Supplier<StoreLayout> layout,
-        StoreMarks marks,
+        Upgrade upgrade,
         StoreCopy copy,
         HoldStore holds,
         Surroundings process,
@@ -49,6 +48,7 @@ public record ClusterTopic(
                     List.of(
                             AdoptStore.class,
                             CheckCluster.class,
+                            FinalizeUpgrade.class,
                             ShowCluster.class,
                             ShowOutage.class,
                             TuneTables.class),
@@ -60,13 +60,14 @@ public record ClusterTopic(
             TaskTopic tasks,
             BucketTopic objects,
             BooleanSupplier isStandby,
+            Upgrade.OtherSite otherSite,
             Supplier<List<SickNeighbour>> slowWebhooks,
             Supplier<List<String>> missingKeys) {
         return new ClusterTopic(
                 core.node().peers(),
                 core.watches(),
                 core.mail().store().layout(),
-                core.mail().store().marks(),
+                new Upgrade(core.mail().store().marks(), core.node().peers(), process, otherSite),
                 core.copy(),
                 new HoldStore(
                         core.accounts().store().registry(),

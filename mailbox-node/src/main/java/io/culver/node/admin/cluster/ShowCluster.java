@@ -42,6 +42,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
         boolean isOne = process.mailbox().isEmpty();
         Health health = on.topic().health().now();
         Optional<OpenTasks> tasks = tasks(on);
+        List<ClusterState.SearchNode> searchNodes = searchNodes(process);
         return new ClusterState(
                 isOne,
                 process.mailbox()
@@ -54,11 +55,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                                                 Weight.FULL.percent(),
                                                 true,
                                                 Optional.of(Version.OWN)))),
-                isOne
-                        ? List.of(
-                                new ClusterState.SearchNode(
-                                        THIS_PROCESS, true, Optional.of(Version.OWN)))
-                        : searchNodes(process.search()),
+                searchNodes,
                 on.topic().watches().sessions().frontEnds().stream()
                         .map(it ->
                                 new ClusterState.FrontEnd(
@@ -73,7 +70,8 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                 Optional.of(Version.OWN),
                 tasks.flatMap(_ -> on.topic().copy().since()),
                 tasks.flatMap(_ -> on.topic().lastBackup().get()),
-                health);
+                health,
+                tasks.map(_ -> on.topic().upgrade().state(searchNodes)));
     }
 
     private static List<ClusterState.MailboxNode> mailboxNodes(Ring ring, Call<ClusterTopic> on) {
@@ -107,7 +105,12 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
         return !weight.isFull() ? ClusterState.Readiness.JOINING : ClusterState.Readiness.READY;
     }
 
-    private static List<ClusterState.SearchNode> searchNodes(Nodes nodes) {
+    static List<ClusterState.SearchNode> searchNodes(Surroundings process) {
+        if (process.mailbox().isEmpty()) {
+            return List.of(
+                    new ClusterState.SearchNode(THIS_PROCESS, true, Optional.of(Version.OWN)));
+        }
+        Nodes nodes = process.search();
         Set<String> ready = nodes.ring().ready();
         return nodes.ring().all().stream()
                 .sorted()
@@ -178,6 +181,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                 .ifPresent(it ->
                         out.line("tasks: %d running, %d waiting", it.running(), it.waiting()));
         printVersions(state, out);
+        state.upgrade().ifPresent(it -> out.line("upgrade: %s", describe(it)));
         state.copySince()
                 .ifPresent(it ->
                         out.line(
@@ -186,6 +190,16 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
         if (!state.oneProcess()) {
             printHealth(state.health(), out);
         }
+    }
+
+    private static String describe(ClusterState.UpgradeState upgrade) {
+        if (upgrade.finalized()) {
+            return "finalized";
+        }
+        return upgrade.obstacle()
+                .map("not finalized, and "::concat)
+                .orElse(
+                        "not finalized; 'culver cluster finalize-upgrade' is due, and ends the rollback");
     }
 
     private static void printHealth(Health health, Output out) {

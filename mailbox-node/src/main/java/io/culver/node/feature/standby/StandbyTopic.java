@@ -12,6 +12,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
+import io.culver.node.admin.cluster.Upgrade;
 import io.culver.node.feature.past.PastTopic;
 import io.culver.node.feature.standby.follower.ReinitWalk;
 import io.culver.node.feature.standby.follower.ShippedHolds;
@@ -218,6 +219,10 @@ public final class StandbyTopic implements Topic {
     /** Whether this site is a standby or a former primary. Reads nothing. */
     public boolean servesNoUsers() {
         return !node.here().site().known().serves();
+    }
+
+    public Upgrade.OtherSite upgrade() {
+        return new SiteUpgrade(node, primary);
     }
 
     public ServerInterceptor roleCheck() {

@@ -29,6 +29,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -120,11 +121,16 @@ public record MoveAccounts(
                                     channel,
                                     AdministrationToken.of(token.orElseThrow())
                                             .toClientInterceptor()));
+            var isRecent = new AtomicBoolean();
             return each(
                     on,
                     progress,
                     (name, out) -> {
                         try {
+                            if (!isRecent.get()) {
+                                Destinations.requireRecent(other.channel());
+                                isRecent.set(true);
+                            }
                             moves.moveTo(other, name, terms, it -> out.accept(News.counted(it)))
                                     .forEach(it -> out.accept(News.noted(it)));
                         } catch (StatusRuntimeException e) {

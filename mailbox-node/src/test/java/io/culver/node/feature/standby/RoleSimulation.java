@@ -290,7 +290,7 @@ final class RoleSimulation {
                 .rows()
                 .updateStandbyReport(it ->
                         new SiteRows.StandbyReport(
-                                it.passes(), clock.instant(), now, 0, true, false));
+                                it.passes(), clock.instant(), now, 0, true, false, 0));
     }
 
     private void switchTo(Place standby) {

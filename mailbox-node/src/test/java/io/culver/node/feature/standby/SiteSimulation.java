@@ -193,7 +193,8 @@ final class SiteSimulation {
                                                 .toList(),
                                         it.lag(),
                                         it.leftOut(),
-                                        it.isEncrypted()));
+                                        it.isEncrypted(),
+                                        it.mark()));
                     }
                     disturb(true);
                     Optional<Object> result = call.get();

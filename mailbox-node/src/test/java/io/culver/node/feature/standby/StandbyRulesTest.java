@@ -318,7 +318,8 @@ class StandbyRulesTest {
                                                                 it.release() + 1,
                                                                 it.keyProbe(),
                                                                 false,
-                                                                false),
+                                                                false,
+                                                                it.mark()),
                                                         passes,
                                                         pending,
                                                         true)

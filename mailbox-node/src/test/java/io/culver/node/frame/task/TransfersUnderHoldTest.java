@@ -154,7 +154,7 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
         TaskNode target =
                 elsewhere(
                         before(
-                                "markHolds",
+                                "StoreMarks.markHolds",
                                 () -> {
                                     if (has(nodes.getLast(), old)) {
                                         sweeps.incrementAndGet();
@@ -316,7 +316,7 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
                 new AtomicInteger(); // one check for the first arrival, and two for the second
         Store store =
                 before(
-                        "release",
+                        "StoreMarks.release",
                         () -> {
                             if (answered.compareAndSet(3, 0)) {
                                 hold(nodes.getLast());

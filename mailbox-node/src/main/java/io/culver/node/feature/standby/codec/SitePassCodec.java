@@ -39,6 +39,7 @@ public final class SitePassCodec {
                 .setIsEncrypted(it.isEncrypted())
                 .setKeyProbe(OctetsCodec.encode(it.keyProbe()))
                 .setSuspends(it.suspends())
+                .setMark(it.mark())
                 .build();
     }
 
@@ -101,7 +102,8 @@ public final class SitePassCodec {
                         .setLeftOut(pass.leftOut())
                         // A primary of 0.7 would refuse new holds without it.
                         .setObeysHolds(true)
-                        .setIsEncrypted(pass.isEncrypted());
+                        .setIsEncrypted(pass.isEncrypted())
+                        .setMark(pass.mark());
         pass.lag().ifPresent(it -> message.setLag(it.toMillis()));
         return message.build();
     }
@@ -115,7 +117,8 @@ public final class SitePassCodec {
                 it.getRelease(),
                 OctetsCodec.decode(it.getKeyProbe()),
                 it.getSuspends(),
-                it.getIsEncrypted());
+                it.getIsEncrypted(),
+                it.getMark());
     }
 
     public static RecordKey decode(SiteKey it) {
@@ -158,6 +161,7 @@ public final class SitePassCodec {
                 it.getChangesList().stream().map(SitePassCodec::decode).toList(),
                 it.hasLag() ? Optional.of(Duration.ofMillis(it.getLag())) : Optional.empty(),
                 it.getLeftOut(),
-                it.getIsEncrypted());
+                it.getIsEncrypted(),
+                it.getMark());
     }
 }

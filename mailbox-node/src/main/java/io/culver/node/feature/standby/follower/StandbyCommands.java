@@ -6,6 +6,7 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.node.feature.standby.link.FormerPrimary;
 import io.culver.node.feature.standby.link.Invitation;
 import io.culver.node.feature.standby.link.LinkFailure;
@@ -59,6 +60,10 @@ public record StandbyCommands(StandbyNode node) {
             throw new MailException(
                     MailError.CANNOT,
                     "This site lacks the primary's first key of culver.mailbox.credential-keys: copy that file, and restart");
+        }
+        if (before.installation().isEmpty()) {
+            // A new store is finalized, and could not go back with its primary.
+            node.here().plain().marks().lowerTo(Release.ofMark(state.mark()));
         }
         node.here().plain().marks().markAsSite();
         node.here().names().beginRecording();

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,9 @@ public final class StandbyNode {
     private final Map<String, Map.Entry<SiteNetwork.Link, Primary>> connected = new HashMap<>();
 
     private boolean isClosed;
+
+    /** As the primary has last reported it to this node. */
+    private volatile int primaryRelease = Release.latest().number();
 
     public StandbyNode(SiteParts core, SiteRecords records, SiteConfig config, Pause pause) {
         this.core = core;
@@ -165,11 +169,16 @@ public final class StandbyNode {
 
     /** Fails with a {@link LinkFailure} unless what this primary sends can be believed. */
     void requireFollowable(Primary.State state) {
+        primaryRelease = state.release();
         if (state.release() > Release.latest().number()) {
             throw new LinkFailure("The primary runs a newer release: upgrade the standby");
         }
         if (state.release() < Release.OLDEST_NEIGHBOUR.number()) {
             throw LinkFailure.tooOld("The primary");
+        }
+        Optional<String> refusal = store().marks().release().refusalOf(state.mark());
+        if (refusal.isPresent()) {
+            throw new LinkFailure("The primary " + refusal.get());
         }
         if (state.term() < here().site().known().term() || state.role().isFenced()) {
             throw new LinkFailure("The other site was replaced by a forced promotion");
@@ -177,6 +186,10 @@ public final class StandbyNode {
         if (Duration.between(state.time(), now()).abs().compareTo(SiteLimits.CLOCKS) > 0) {
             throw new LinkFailure("The clocks of the sites differ by more than half an hour");
         }
+    }
+
+    public boolean hasOlderPrimary() {
+        return primaryRelease < Release.latest().number();
     }
 
     public synchronized void close() {

@@ -156,6 +156,7 @@ public final class StandbyPass {
                 parts.stream().collect(Collectors.toMap(it -> it, changes.passes()::get));
         Duration ahead = Duration.between(timeOf(changes), begun);
 
+        int mark = node.store().marks().release().number();
         int from = 0;
         do {
             int to = Math.min(stored.size(), from + SiteLimits.PER_CALL);
@@ -166,7 +167,8 @@ public final class StandbyPass {
                             stored.subList(from, to),
                             after.time().map(it -> Duration.between(it, node.now()).minus(ahead)),
                             after.leftOut(),
-                            node.here().isEncrypted()));
+                            node.here().isEncrypted(),
+                            mark));
             from = to;
         } while (from < stored.size());
     }

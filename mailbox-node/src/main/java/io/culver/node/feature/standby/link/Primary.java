@@ -64,6 +64,7 @@ public interface Primary extends AutoCloseable {
      * @param keyProbe an empty value, sealed with its key for credentials: a standby must be able
      *     to open it
      * @param suspends whether it withholds the rights that a distrusted primary has shipped
+     * @param mark the number of the release whose formats its store may have
      */
     record State(
             SiteRole role,
@@ -73,7 +74,8 @@ public interface Primary extends AutoCloseable {
             int release,
             Octets keyProbe,
             boolean suspends,
-            boolean isEncrypted) {}
+            boolean isEncrypted,
+            int mark) {}
 
     /**
      * A change that the standby must fetch.
@@ -105,6 +107,7 @@ public interface Primary extends AutoCloseable {
      * @param stored the changes that need not be listed any more
      * @param lag the age of the standby's time of completeness; absent if it has none
      * @param leftOut how many accounts and records the standby leaves out
+     * @param mark as in {@link State}, of the standby
      */
     record Confirmation(
             Map<Integer, String> seen,
@@ -112,7 +115,8 @@ public interface Primary extends AutoCloseable {
             List<Pending> stored,
             Optional<Duration> lag,
             long leftOut,
-            boolean isEncrypted) {}
+            boolean isEncrypted,
+            int mark) {}
 
     /** The status of an account at the primary. */
     enum Standing {

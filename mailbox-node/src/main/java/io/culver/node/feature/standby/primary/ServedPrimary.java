@@ -210,7 +210,8 @@ public record ServedPrimary(
                 Release.latest().number(),
                 here().rows().secrets().keys().seal(Octets.EMPTY, new byte[0]),
                 here().suspension().isOn(),
-                here().isEncrypted());
+                here().isEncrypted(),
+                here().plain().marks().release().number());
     }
 
     @Override
@@ -249,7 +250,13 @@ public record ServedPrimary(
                     }
                 });
         return new SiteRows.StandbyReport(
-                passes, now, pass.lag().map(now::minus), pass.leftOut(), true, pass.isEncrypted());
+                passes,
+                now,
+                pass.lag().map(now::minus),
+                pass.leftOut(),
+                true,
+                pass.isEncrypted(),
+                pass.mark());
     }
 
     /**

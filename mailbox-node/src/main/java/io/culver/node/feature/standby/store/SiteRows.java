@@ -43,6 +43,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
      * @param complete the standby's time of completeness, by the primary's clock
      * @param leftOut how many accounts and records the standby leaves out
      * @param obeysHolds true in each confirmation; nodes of 0.7 refuse new holds without it
+     * @param mark the number of the release whose formats the standby takes; 0 for 0.7
      */
     public record StandbyReport(
             List<String> passes,
@@ -50,7 +51,8 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
             Optional<Instant> complete,
             long leftOut,
             boolean obeysHolds,
-            boolean isEncrypted) {
+            boolean isEncrypted,
+            int mark) {
         /** Of a standby that has confirmed no pass yet. */
         public static final StandbyReport NONE =
                 new StandbyReport(
@@ -59,7 +61,8 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
                         Optional.empty(),
                         0,
                         false,
-                        false);
+                        false,
+                        0);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
 import io.culver.model.ListedMailbox;
 import io.culver.model.ModSeq;
+import io.culver.model.Release;
 import io.culver.node.feature.transfer.move.AccountReader;
 import io.culver.node.feature.transfer.move.AccountWriter;
 import io.culver.node.feature.transfer.move.ArrivalCheck;
@@ -67,6 +68,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     @Override
     public void readAccount(ReadAccountRequest request, StreamObserver<AccountParts> responses) {
         DirectoryEntry entry = names.entry(NameCodec.loginName(request.getLogin()));
+        requireTaken(request.getTakesMark());
         recordCopy(entry);
         var since = new ModSeq(request.getSince());
         Set<ObjectId> known =
@@ -92,6 +94,11 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
                 });
     }
 
+    /** At each call, as the upgrade may be finalized during a move. */
+    private void requireTaken(int takesMark) {
+        Release.ofMark(takesMark).requireFormatsOf(here.store().marks().release().number());
+    }
+
     @Override
     public StreamObserver<AccountParts> writeAccount(
             StreamObserver<WriteAccountResponse> response) {
@@ -114,10 +121,11 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
                 new ClaimedArrival(here, check), () -> encode(check.finish()), response);
     }
 
-    private static CheckAccountResponse encode(ArrivalCheck.Result result) {
+    private CheckAccountResponse encode(ArrivalCheck.Result result) {
         return CheckAccountResponse.newBuilder()
                 .setDeleted(result.deleted().value())
                 .setTakesHolds(true) // 0.7 sends no account without it
+                .setMark(here.store().marks().release().number())
                 .setContinuesDeleted(result.continuesDeleted())
                 .build();
     }
@@ -148,6 +156,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     @Override
     public void readPast(ReadPastRequest request, StreamObserver<AccountParts> responses) {
         PastAccount past = past(request);
+        requireTaken(request.getTakesMark());
         recordCopy(past.entry());
         streaming.answer(
                 responses,

@@ -53,6 +53,7 @@ public final class AccountPartCodec {
                             AccountBeginning.newBuilder()
                                     .setAccountId(IdCodec.encode(it.account()))
                                     .setIsUnderHold(it.isUnderHold())
+                                    .setMark(it.mark())
                                     .addAllNames(NameCodec.encode(it.names())));
             case AccountPart.Content it ->
                     message.addContents(
@@ -195,6 +196,7 @@ public final class AccountPartCodec {
                 IdCodec.accountId(it.getAccountId()),
                 NameCodec.loginNames(it.getNamesList()),
                 it.getIsUnderHold(),
+                it.getMark(),
                 terms);
     }
 

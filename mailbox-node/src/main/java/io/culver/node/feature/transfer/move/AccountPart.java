@@ -20,8 +20,13 @@ import java.util.Set;
 
 /** A part of an account that is moved. Octets are as they are stored, with their checksums. */
 public sealed interface AccountPart {
-    /** The first part. */
-    record Beginning(AccountId account, Set<LoginName> names, boolean isUnderHold, Terms terms)
+    /**
+     * The first part.
+     *
+     * @param mark the number of the release whose formats the account may have
+     */
+    record Beginning(
+            AccountId account, Set<LoginName> names, boolean isUnderHold, int mark, Terms terms)
             implements AccountPart {
         public Beginning {
             names = Set.copyOf(names);

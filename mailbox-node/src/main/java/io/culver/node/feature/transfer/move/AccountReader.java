@@ -240,9 +240,13 @@ public final class AccountReader {
         readSnapshot(entry, snapshot, Optional.empty(), out);
     }
 
-    private static AccountPart.Beginning beginning(DirectoryEntry entry, boolean isUnderHold) {
+    private AccountPart.Beginning beginning(DirectoryEntry entry, boolean isUnderHold) {
         return new AccountPart.Beginning(
-                entry.account(), entry.names(), isUnderHold, AccountPart.Terms.NONE);
+                entry.account(),
+                entry.names(),
+                isUnderHold,
+                store.marks().release().number(),
+                AccountPart.Terms.NONE);
     }
 
     private void readSnapshot(

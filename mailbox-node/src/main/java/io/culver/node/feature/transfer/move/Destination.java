@@ -53,6 +53,7 @@ public record Destination(
         if (beginning.isUnderHold()) {
             holds.requireWelcome(beginning.terms());
         }
+        store.marks().release().requireFormatsOf(beginning.mark());
         return earlier.filter(it ->
                         it.isClosed()
                                 && deletion.filter(users.deletion()::isRestorable).isPresent())

@@ -1,0 +1,139 @@
+package io.culver.node.admin.cluster;
+
+import io.culver.mailbox.handover.Roster;
+import io.culver.mailbox.peer.Peers;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Release;
+import io.culver.model.Version;
+import io.culver.node.frame.api.Surroundings;
+import io.culver.proto.routing.Nodes;
+import io.culver.storage.StoreMarks;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The upgrade to this release. Until it is finalized, the store has only the formats of the last
+ * release, which can therefore be started again. ADR 0117
+ */
+public record Upgrade(StoreMarks marks, Peers peers, Surroundings process, OtherSite otherSite) {
+    /** The standby of this site, or its primary. */
+    public interface OtherSite {
+        /** Why this site must wait for the other one. */
+        Optional<String> obstacle();
+
+        /** Waits a few seconds for the standby's next report. */
+        void awaitReport();
+    }
+
+    /** Returns false if the upgrade was finalized before. */
+    boolean finalizeNow() {
+        boolean isDue = !isFinalized();
+        if (isDue) {
+            requireReady();
+        }
+        // Also completes the marks of an attempt that was interrupted.
+        marks.raiseTo(Release.latest());
+        return isDue;
+    }
+
+    private boolean isFinalized() {
+        return marks.release() == Release.latest();
+    }
+
+    private void requireReady() {
+        obstacleHere(ShowCluster.searchNodes(process))
+                .or(this::hangingNode)
+                .ifPresent(Upgrade::refuse);
+        if (otherSite.obstacle().isPresent()) {
+            otherSite.awaitReport(); // the standby may have been finalized a moment ago
+            otherSite.obstacle().ifPresent(Upgrade::refuse);
+        }
+    }
+
+    private static void refuse(String obstacle) {
+        throw new MailException(
+                MailError.CANNOT, "the upgrade cannot be finalized yet, as " + obstacle);
+    }
+
+    ClusterState.UpgradeState state(List<ClusterState.SearchNode> searchNodes) {
+        return isFinalized()
+                ? new ClusterState.UpgradeState(true, Optional.empty())
+                : new ClusterState.UpgradeState(
+                        false, obstacleHere(searchNodes).or(otherSite::obstacle));
+    }
+
+    /** A process that is older, or that could be and would then misread the new formats. */
+    private Optional<String> obstacleHere(List<ClusterState.SearchNode> searchNodes) {
+        return process.sensors()
+                .roster()
+                .flatMap(Upgrade::olderProcess)
+                .or(this::absentMailboxNode)
+                .or(() ->
+                        searchNodes.stream()
+                                .flatMap(it ->
+                                        obstacleOf("search node " + it.name(), it.version())
+                                                .stream())
+                                .findFirst())
+                .or(() -> process.sensors().roster().flatMap(Upgrade::unseenProcess));
+    }
+
+    private static Optional<String> olderProcess(Roster roster) {
+        return roster.before(Release.latest())
+                .findFirst()
+                .map(it ->
+                        "%s %s runs %s: upgrade or stop it"
+                                .formatted(
+                                        it.role(),
+                                        it.name(),
+                                        it.version()
+                                                .map(Version::number)
+                                                .orElse("an earlier release")));
+    }
+
+    private Optional<String> absentMailboxNode() {
+        Stream<String> absent =
+                process.mailbox().map(Nodes::ring).stream()
+                        .flatMap(ring ->
+                                ring.all().stream().filter(it -> !ring.ready().contains(it)));
+        return absent.sorted().findFirst().map(it -> silent("mailbox node " + it));
+    }
+
+    private static Optional<String> obstacleOf(String node, Optional<Version> version) {
+        if (version.isEmpty()) {
+            return Optional.of(silent(node));
+        }
+        return Release.of(version.get()).isBefore(Release.latest())
+                ? Optional.of("%s runs %s: upgrade it".formatted(node, version.get().number()))
+                : Optional.empty();
+    }
+
+    /** Kubernetes takes a pod that hangs out of the target, so only the roster misses it. */
+    private static Optional<String> unseenProcess(Roster roster) {
+        if (!roster.isComplete()) {
+            return Optional.of(
+                    "this node has just started, and may not know all processes: wait some seconds");
+        }
+        return roster.losses().stream()
+                .filter(it -> it.role().equals("mailbox") || it.role().equals("search"))
+                .findFirst()
+                .map(it ->
+                        "%s node %s has vanished without stopping: start it again, or make sure that it has ended, and wait an hour"
+                                .formatted(it.role(), it.name()));
+    }
+
+    /** A node that hangs still counts as ready for a while, so each one is called now. */
+    private Optional<String> hangingNode() {
+        return peers.masterKeys().entrySet().stream()
+                .filter(it -> it.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .map(it -> silent("mailbox node " + it));
+    }
+
+    private static String silent(String node) {
+        return node + " does not answer: start it, or take it out of the target";
+    }
+}
