@@ -6,6 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
+import java.nio.file.Files;
+import java.util.Set;
+import java.util.TreeSet;
+import io.culver.node.frame.api.RecordJson;
+import io.culver.standalone.server.CulverServer;
 import io.culver.model.LoginName;
 import io.culver.node.feature.past.BringBack;
 import io.culver.node.feature.past.ListMissing;
@@ -34,56 +40,72 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The ids that version 0.4 has printed for rows, results and losses mean the same after an upgrade.
+ * {@code -Dpast=COMMIT} records its store and ids again.
  */
 @Proof
 class EarlierIdsIT {
+    private static final EarlierVersion VERSION = EarlierVersion.FOURTH;
     private static final LoginName ADA = new LoginName("ada");
+
+    /**
+     * What the ids would have brought back.
+     *
+     * @param time of the recording
+     */
+    public record Previews(Instant time, List<Preview> all) {}
+
+    /** The preview of one id. */
+    public record Preview(String id, List<Recovery.Mailbox> mailboxes) {}
 
     @Test
     void eachIdBringsBackWhatItDid(@TempDir Path folder) throws Exception {
         var site = new PastSite(folder, "site");
-        Map<String, List<Recovery.Mailbox>> previews = new TreeMap<>();
-        try (CulverProcess server = site.start(EarlierVersion.FOURTH);
-                var client = AdministrationClient.open(site.data)) {
-            site.run(EarlierVersion.FOURTH, "account", "add", "ada", "--hash={PLAIN}secret");
-            haveAccidents(site);
-            List<String> ids = new ArrayList<>();
-            ids.add(
-                    undo(client, rows(client).getFirst().id().value(), false)
-                            .undo()
-                            .orElseThrow()
-                            .value());
-            rows(client).forEach(it -> ids.add(it.id().value()));
-            losses(client).forEach(it -> ids.add(it.id()));
-            ids.forEach(it ->
-                    previews.put(
-                            it,
-                            (isRow(it)
-                                            ? undo(client, it, true)
-                                            : bringBack(client, List.of(it), true))
-                                    .mailboxes()));
-            server.stop();
+        Path archive = VERSION.recorded("ids.zip");
+        Path shown = VERSION.recorded("ids.json");
+        if (VERSION.isRewritten()) {
+            Files.writeString(shown, RecordJson.write(write(site)) + "\n");
+            FolderArchive.pack(site.data.resolve("store"), archive);
+        } else {
+            FolderArchive.unpack(archive, site.data.resolve("store"));
         }
-        assertEquals(25, previews.size(), previews::toString);
-        try (CulverProcess server = site.start();
+        Previews previews = RecordJson.readResult(Previews.class, Files.readString(shown));
+        assertEquals(25, previews.all().size(), previews::toString);
+        try (CulverServer _ = site.startAt(previews.time());
                 var client = AdministrationClient.open(site.data)) {
             assertAll(
-                    previews.entrySet().stream()
-                            .map(it -> () -> assertMeans(client, it.getKey(), it.getValue())));
+                    previews.all().stream()
+                            .map(it -> () -> assertMeans(client, it.id(), it.mailboxes())));
             assertEquals(
                     List.of(TimelineRow.Offer.ASK, TimelineRow.Offer.NONE),
-                    rows(client).stream().limit(2).map(TimelineRow::offered).toList());
+                    rows(client).stream().limit(2).map(TimelineRow::offer).toList());
             assertTrue(bringBack(client, List.of(), false).messages() > 0);
-            server.stop();
-        }
-        // It reads the entries of those undos, and still misses only the replaced draft.
-        try (CulverProcess _ = site.start(EarlierVersion.FOURTH);
-                var client = AdministrationClient.open(site.data)) {
-            site.run(EarlierVersion.FOURTH, "account", "verify", "ada");
+            // Only the replaced draft is still missing.
             assertEquals(
                     List.of("Drafts"),
                     losses(client).stream().map(it -> it.mailbox().value()).toList());
         }
+    }
+
+    private static Previews write(PastSite site) throws IOException, InterruptedException {
+        try (CulverProcess server = site.start(VERSION);
+                var client = AdministrationClient.open(site.data)) {
+            site.run(VERSION, "account", "add", "ada", "--hash={PLAIN}secret");
+            haveAccidents(site);
+            Set<String> ids = new TreeSet<>();
+            Recovery undone = undo(client, rows(client).getFirst().id().value(), false);
+            ids.add(undone.undo().orElseThrow().value());
+            rows(client).forEach(it -> ids.add(it.id().value()));
+            losses(client).forEach(it -> ids.add(it.id()));
+            List<Preview> previews = ids.stream().map(it -> preview(client, it)).toList();
+            server.stop();
+            return new Previews(Instant.now(), previews);
+        }
+    }
+
+    private static Preview preview(AdministrationClient client, String id) {
+        Recovery recovery =
+                isRow(id) ? undo(client, id, true) : bringBack(client, List.of(id), true);
+        return new Preview(id, recovery.mailboxes());
     }
 
     private static void assertMeans(
