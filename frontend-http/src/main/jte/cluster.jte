@@ -64,7 +64,7 @@
             @template.part.tier(v, "cluster.processes", nodes = @`
                 @for(var it : cluster.health().processes())
                     @template.part.node(v, it.name(), "cluster.node.connected", "",
-                        t.name(List.of(it.role(), it.version().map(version -> version.number()).orElse("< 0.6"))))
+                        t.name(List.of(it.role(), it.version().map(version -> version.number()).orElse("?"))))
                 @endfor
             `)
         </div>

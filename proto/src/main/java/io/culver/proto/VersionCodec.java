@@ -18,7 +18,7 @@ public final class VersionCodec {
 
     private VersionCodec() {}
 
-    /** Absent if the process reported none, as those before 0.4 do. */
+    /** Absent if the process reported none. */
     public static Optional<Version> decode(ModelProto.Version message) {
         return Optional.of(message)
                 .filter(it -> !it.getNumber().isEmpty())

@@ -41,7 +41,7 @@ final class AccountRemover {
             deleteContents(head.get());
             environment.guard().deleteLog(environment.log(), account);
             if (environment.log().head(account).isPresent()) {
-                // A node before 0.6, which knows no claims, has opened it or written it anew.
+                // It was opened or written anew meanwhile, so its objects must stay.
                 throw new MailException(MailError.UNAVAILABLE, "The account is in use again");
             }
         }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * The logins that a browser's tabs have begun at the provider, the latest first. That one has a
- * cookie of its own, which front ends of 0.4 read, too.
+ * cookie of its own.
  */
 record BegunSignOns(List<Begun> all) {
     /** Browsers drop a cookie of more than 4,096 octets. RFC 6265 §6.1 */

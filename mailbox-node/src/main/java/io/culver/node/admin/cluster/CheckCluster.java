@@ -33,7 +33,7 @@ public record CheckCluster() implements Operation<ClusterTopic, Health> {
         Map<String, Integer> groups = new TreeMap<>();
         for (Health.RunningProcess it : health.processes()) {
             groups.merge(
-                    it.role() + " " + it.version().map(Version::number).orElse("before 0.6"),
+                    it.role() + " " + it.version().map(Version::number).orElse("unknown"),
                     1,
                     Integer::sum);
         }

@@ -94,13 +94,13 @@ public record Health(
     /**
      * A process.
      *
-     * @param name that of its machine or pod; before 0.6, its address
-     * @param version absent before 0.6
+     * @param name that of its machine or pod
+     * @param version absent if it has named none
      */
     public record RunningProcess(String role, String name, Optional<Version> version) {
         String line() {
             return "process %s %s: %s"
-                    .formatted(role, name, version.map(Version::toString).orElse("before 0.6"));
+                    .formatted(role, name, version.map(Version::toString).orElse("unknown"));
         }
     }
 }

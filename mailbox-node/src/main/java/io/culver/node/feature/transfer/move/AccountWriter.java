@@ -309,7 +309,7 @@ public final class AccountWriter implements Arrival {
             if (mayBeNamed) {
                 throw new MailException(MailError.OUTCOME_UNKNOWN, "Users may have logged in");
             }
-            // A node before 0.6, which knows no claims, may have completed another attempt.
+            // The mail of an account that has got its names must never be removed.
             if (here.users().names().find(claim.intent()).isEmpty()) {
                 new ArrivalEnds(here).removeAll(claim);
             }
