@@ -252,14 +252,7 @@ public final class AccountMoves {
                                 .setAccountId(IdCodec.encode(account))
                                 .setMayBeOutdated(isHeld),
                         terms,
-                        mark ->
-                                out ->
-                                        read(
-                                                ReadAccountRequest.newBuilder()
-                                                        .setWhole(true)
-                                                        .setTakesMark(mark),
-                                                login,
-                                                out));
+                        mark -> whole(login, mark));
         try (ArrivalCall<WriteAccountResponse> arrival =
                 new ArrivalCall<>(there.streams().writeAccount())) {
             var rest = ReadAccountRequest.newBuilder().setTakesMark(agreed.mark());
@@ -295,6 +288,14 @@ public final class AccountMoves {
                 throw failure;
             }
         }
+    }
+
+    private Parts<RuntimeException> whole(LoginName login, int takesMark) {
+        return out ->
+                read(
+                        ReadAccountRequest.newBuilder().setWhole(true).setTakesMark(takesMark),
+                        login,
+                        out);
     }
 
     private void releaseEvenIfInterrupted(LoginName login) {

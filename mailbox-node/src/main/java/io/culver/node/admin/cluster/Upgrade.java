@@ -67,30 +67,18 @@ public record Upgrade(StoreMarks marks, Peers peers, Surroundings process, Other
 
     /** A process that is older, or that could be and would then misread the new formats. */
     private Optional<String> obstacleHere(List<ClusterState.SearchNode> searchNodes) {
-        return process.sensors()
-                .roster()
-                .flatMap(Upgrade::olderProcess)
+        Optional<Roster> roster = process.sensors().roster();
+        return roster.flatMap(it -> it.before(Release.latest()).findFirst())
+                .map(Upgrade::older)
                 .or(this::absentMailboxNode)
-                .or(() ->
-                        searchNodes.stream()
-                                .flatMap(it ->
-                                        obstacleOf("search node " + it.name(), it.version())
-                                                .stream())
-                                .findFirst())
-                .or(() -> process.sensors().roster().flatMap(Upgrade::unseenProcess));
+                .or(() -> searchNodes.stream().flatMap(it -> obstacleOf(it).stream()).findFirst())
+                .or(() -> roster.flatMap(Upgrade::unseenProcess));
     }
 
-    private static Optional<String> olderProcess(Roster roster) {
-        return roster.before(Release.latest())
-                .findFirst()
-                .map(it ->
-                        "%s %s runs %s: upgrade or stop it"
-                                .formatted(
-                                        it.role(),
-                                        it.name(),
-                                        it.version()
-                                                .map(Version::number)
-                                                .orElse("an earlier release")));
+    private static String older(Roster.Member process) {
+        String version = process.version().map(Version::number).orElse("an earlier release");
+        return "%s %s runs %s: upgrade or stop it"
+                .formatted(process.role(), process.name(), version);
     }
 
     private Optional<String> absentMailboxNode() {
@@ -101,7 +89,9 @@ public record Upgrade(StoreMarks marks, Peers peers, Surroundings process, Other
         return absent.sorted().findFirst().map(it -> silent("mailbox node " + it));
     }
 
-    private static Optional<String> obstacleOf(String node, Optional<Version> version) {
+    private static Optional<String> obstacleOf(ClusterState.SearchNode search) {
+        String node = "search node " + search.name();
+        Optional<Version> version = search.version();
         if (version.isEmpty()) {
             return Optional.of(silent(node));
         }
