@@ -100,63 +100,35 @@ class ReasonsTest {
                         SignOnRefusal.CLIENT_REJECTED.refusal(),
                         UNAVAILABLE,
                         "The identity provider rejects the console's client"),
-                arguments(
-                        SignOnRefusal.DENIED.refusal(),
-                        AUTHENTICATION_FAILED,
-                        "The provider has denied the login"),
-                arguments(
-                        SignOnRefusal.NOT_BEGUN.refusal(),
-                        AUTHENTICATION_FAILED,
-                        "The login was not begun in this browser"),
-                arguments(
-                        SignOnRefusal.CODE_USED.refusal(),
-                        AUTHENTICATION_FAILED,
+                failed(SignOnRefusal.DENIED, "The provider has denied the login"),
+                failed(SignOnRefusal.NOT_BEGUN, "The login was not begun in this browser"),
+                failed(
+                        SignOnRefusal.CODE_USED,
                         "The code was used, has expired, or is of another login"),
-                arguments(
-                        SignOnRefusal.INVALID_TOKEN.refusal(),
-                        AUTHENTICATION_FAILED,
-                        "The ID token is not valid"),
-                arguments(
-                        SignOnRefusal.OTHER_USER.refusal(),
-                        AUTHENTICATION_FAILED,
-                        "The provider returns the claims of another user"),
-                arguments(
-                        SignOnRefusal.NOT_FRESH.refusal(),
-                        AUTHENTICATION_FAILED,
+                failed(SignOnRefusal.INVALID_TOKEN, "The ID token is not valid"),
+                failed(SignOnRefusal.OTHER_USER, "The provider returns the claims of another user"),
+                failed(
+                        SignOnRefusal.NOT_FRESH,
                         "The provider has not authenticated the user again"),
-                arguments(
-                        SignOnRefusal.LOCKED_OUT.refusal(),
-                        AUTHENTICATION_FAILED,
+                failed(
+                        SignOnRefusal.LOCKED_OUT,
                         "The provider has not authenticated the user since the lock-out"),
-                arguments(
-                        SignOnRefusal.WEAK.refusal(),
-                        AUTHENTICATION_FAILED,
-                        "The token has none of the required values of"),
-                arguments(
-                        SignOnRefusal.NO_NAME.refusal(),
-                        AUTHENTICATION_FAILED,
-                        "The token has no claim"),
-                arguments(SignOnRefusal.INVALID_NAME.refusal(), AUTHENTICATION_FAILED, "The claim"),
-                arguments(
-                        SignOnRefusal.UNVERIFIED.refusal(),
-                        AUTHENTICATION_FAILED,
+                failed(SignOnRefusal.WEAK, "The token has none of the required values of"),
+                failed(SignOnRefusal.NO_NAME, "The token has no claim"),
+                failed(SignOnRefusal.INVALID_NAME, "The claim"),
+                failed(
+                        SignOnRefusal.UNVERIFIED,
                         "The provider has not verified the address in the token"),
-                arguments(
-                        SignOnRefusal.NO_ACCOUNT.refusal(),
-                        AUTHENTICATION_FAILED,
-                        "The user has no account"),
-                arguments(
-                        SignOnRefusal.EARLIER_USER.refusal(),
-                        AUTHENTICATION_FAILED,
+                failed(SignOnRefusal.NO_ACCOUNT, "The user has no account"),
+                failed(
+                        SignOnRefusal.EARLIER_USER,
                         "The account belongs to an earlier user of the provider"),
-                arguments(
-                        SignOnRefusal.NOT_ADDED.refusal(),
-                        AUTHENTICATION_FAILED,
-                        "The user's account cannot be added"),
-                arguments(
-                        SignOnRefusal.DISABLED.refusal(),
-                        AUTHENTICATION_FAILED,
-                        "Account disabled"));
+                failed(SignOnRefusal.NOT_ADDED, "The user's account cannot be added"),
+                failed(SignOnRefusal.DISABLED, "Account disabled"));
+    }
+
+    private static Arguments failed(SignOnRefusal cause, String sentence) {
+        return arguments(cause.refusal(), AUTHENTICATION_FAILED, sentence);
     }
 
     private static MailException sent(MailException refusal) {
