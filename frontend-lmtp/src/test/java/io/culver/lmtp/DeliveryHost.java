@@ -15,6 +15,7 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -243,7 +244,7 @@ final class DeliveryHost implements AutoCloseable {
     /** Adds an account with these mailboxes. */
     void addAccount(String login, String... mailboxes) {
         var account = new AccountId(UUID.randomUUID());
-        store.accountLog().create(account);
+        store.accountLog().create(account, Head.EMPTY);
         store.accounts()
                 .directory()
                 .add(new DirectoryEntry(new LoginName(login), account, PasswordHash.NONE));

@@ -252,7 +252,7 @@ public final class MailboxService implements AutoCloseable {
      * Begins to delete what is beyond the retention. To be called once, when all hooks are added.
      */
     public void startSweeping() {
-        mail.store().blobs().scrub().ifPresent(it -> node.rounds().start(scrubbing(it)));
+        mail.store().disk().scrub().ifPresent(it -> node.rounds().start(scrubbing(it)));
         if (config.sweptPerSecond() > 0) {
 
             var sweeps =

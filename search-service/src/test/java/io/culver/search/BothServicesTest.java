@@ -14,6 +14,8 @@ import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.codec.StoredIndexCodec;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.IndexManifest;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
@@ -126,7 +128,7 @@ class BothServicesTest {
         indexes = folder.resolve("indexes");
         mailboxServer = serve(mailboxName, mailbox.threads(), mailbox.services());
         startSearch(withCopies());
-        store.accountLog().create(ANNE);
+        store.accountLog().create(ANNE, Head.EMPTY);
         store.accounts()
                 .directory()
                 .add(new DirectoryEntry(LOGIN, ANNE, new PasswordHash("$none$")));
@@ -219,8 +221,8 @@ class BothServicesTest {
                         .values()
                         .iterator()
                         .next();
-        store.blobs().put(first.blob().id(), 0, Octets.wrap(new byte[20]));
-        store.accountLog().freeze(ANNE);
+        store.blobs().putUnencrypted(first.blob().id(), 0, Octets.wrap(new byte[20]));
+        AccountLog.freeze(store.accountLog(), ANNE);
         assertFound(new SearchCriteria.Body("green"), 2);
         assertFound(new SearchCriteria.Text("tea"), 1, 2);
 
@@ -368,9 +370,9 @@ class BothServicesTest {
         stopSearch();
         IndexManifest manifest = store.indexManifests().find(ANNE).orElseThrow();
         BlobId blob = StoredIndexCodec.decode(manifest.octets(), ANNE).blobs().getFirst().id();
-        byte[] chunk = store.blobs().get(blob, 0).toArray();
+        byte[] chunk = store.blobs().getUnencrypted(blob, 0).toArray();
         chunk[chunk.length - 1] ^= 1;
-        store.blobs().put(blob, 0, Octets.wrap(chunk));
+        store.blobs().putUnencrypted(blob, 0, Octets.wrap(chunk));
         indexes = folder.resolve("another");
         startSearch(withCopies());
         awaitReconnection();
@@ -392,7 +394,7 @@ class BothServicesTest {
         assertTrue(Files.exists(index));
         stopSearch();
         assertTrue(store.indexManifests().find(ANNE).isPresent());
-        store.accountLog().close(ANNE);
+        AccountLog.close(store.accountLog(), ANNE);
         assertTrue(store.accounts().directory().delete(LOGIN, Instant.EPOCH));
         startSearch(withCopies());
         eventually(() -> !Files.exists(index));

@@ -74,6 +74,7 @@ record Defect(
                 store.positions(),
                 store.marks(),
                 store.accounts(),
+                store.disk(),
                 store.backup(),
                 store.lostChanges(),
                 store.layout(),

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.AppendOutcome;
+import io.culver.mailbox.store.BlobRows;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
@@ -162,7 +163,7 @@ final class Defects {
     }
 
     /** Acknowledges all chunks, and loses some. */
-    private static final class LostChunks implements BlobStore {
+    private static final class LostChunks extends BlobRows {
         private final Scheduler scheduler;
         private final BlobStore blobs;
 
@@ -172,15 +173,15 @@ final class Defects {
         }
 
         @Override
-        public void put(BlobId blob, int chunk, Octets octets) {
+        public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
             if (!scheduler.happens(0.05)) {
-                blobs.put(blob, chunk, octets);
+                blobs.putUnencrypted(blob, chunk, octets);
             }
         }
 
         @Override
-        public Octets get(BlobId blob, int chunk) {
-            return blobs.get(blob, chunk);
+        public Octets getUnencrypted(BlobId blob, int chunk) {
+            return blobs.getUnencrypted(blob, chunk);
         }
 
         @Override

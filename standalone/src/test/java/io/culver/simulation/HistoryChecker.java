@@ -134,7 +134,7 @@ final class HistoryChecker {
     private boolean hasOctets(EmailId email) {
         try {
             var blob = ContentBlob.of(AcceptAnyPassword.ACCOUNT, email);
-            return disk.store().blobs().get(blob, 0).size() > 0;
+            return disk.store().blobs().getUnencrypted(blob, 0).size() > 0;
         } catch (MailException none) {
             return false;
         }

@@ -1,6 +1,7 @@
 package io.culver.simulation;
 
 import io.culver.mailbox.grpc.PeerNodes;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.model.MailException;
 import io.culver.proto.routing.Nodes;
@@ -151,7 +152,7 @@ final class Simulation implements SimulationContext {
     }
 
     private void run() {
-        sharedStore.store().accountLog().create(AcceptAnyPassword.ACCOUNT);
+        sharedStore.store().accountLog().create(AcceptAnyPassword.ACCOUNT, Head.EMPTY);
         scheduler.log(settings::toString);
         sharedStore.onAppend(seq -> scheduler.log(() -> "log head is %s".formatted(seq)));
         for (int i = 0; i < FRONT_ENDS; i++) {

@@ -6,9 +6,12 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -49,8 +52,9 @@ public abstract class ForwardingDirectory implements AccountDirectory {
     }
 
     @Override
-    public void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
-        all.forEach(slice, visitor);
+    public void forEach(
+            DirectorySlice first, DirectorySlice last, Consumer<DirectoryEntry> visitor) {
+        all.forEach(first, last, visitor);
     }
 
     @Override
@@ -59,8 +63,9 @@ public abstract class ForwardingDirectory implements AccountDirectory {
     }
 
     @Override
-    public void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor) {
-        all.forEachDeletion(slice, visitor);
+    public void forEachDeletion(
+            DirectorySlice first, DirectorySlice last, Consumer<Deletion> visitor) {
+        all.forEachDeletion(first, last, visitor);
     }
 
     @Override
@@ -81,5 +86,10 @@ public abstract class ForwardingDirectory implements AccountDirectory {
     @Override
     public void putDeletion(Deletion deletion) {
         all.putDeletion(deletion);
+    }
+
+    @Override
+    public void requireRoom(LoginName login, Map<QuotaResource, QuotaSetting> quota) {
+        all.requireRoom(login, quota);
     }
 }

@@ -143,7 +143,7 @@ public final class LoginsByAccountId {
         Parallel.forEach(
                 RecordedNameLimits.SLICES_AT_ONCE,
                 DirectorySlice.ALL,
-                slice -> directory.forEach(slice, visitor));
+                slice -> directory.forEach(slice, slice, visitor));
     }
 
     /** Runs a change of the directory that gives an account another name, or its first one. */

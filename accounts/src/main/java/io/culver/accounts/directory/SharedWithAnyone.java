@@ -8,6 +8,7 @@ import io.culver.model.MailException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
@@ -91,7 +92,13 @@ public final class SharedWithAnyone implements SharingRecords {
     }
 
     @Override
-    public void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor) {
-        stored.forEach(slice, visitor);
+    public void forEach(
+            DirectorySlice first, DirectorySlice last, BiConsumer<AccountId, AccountId> visitor) {
+        stored.forEach(first, last, visitor);
+    }
+
+    @Override
+    public Optional<Owner> find(AccountId user, AccountId owner) {
+        return stored.find(user, owner);
     }
 }

@@ -58,7 +58,7 @@ public interface AccountDirectory {
      * Fails with {@code LIMIT} if the domain of a new name has no room for an account with these
      * settings. That only saves work: {@link #add} and {@link #replace} decide, and can fail so.
      */
-    default void requireRoom(LoginName login, Map<QuotaResource, QuotaSetting> quota) {}
+    void requireRoom(LoginName login, Map<QuotaResource, QuotaSetting> quota);
 
     /** Adds an account. Returns false, and changes nothing, if one of its names is taken. */
     boolean add(DirectoryEntry entry);
@@ -70,9 +70,7 @@ public interface AccountDirectory {
      * As {@link #find}, for what happens often. Returns every change that succeeded before; one
      * whose outcome is unknown may appear later.
      */
-    default Optional<DirectoryEntry> findQuickly(LoginName name) {
-        return find(name);
-    }
+    Optional<DirectoryEntry> findQuickly(LoginName name);
 
     /**
      * Replaces an entry that is still the same, and changes nothing otherwise.
@@ -99,26 +97,17 @@ public interface AccountDirectory {
     /** Visits all accounts, in no particular order and without loading them all at once. */
     void forEach(Consumer<DirectoryEntry> visitor);
 
-    /** Visits the accounts of a slice. Each account is in one, and stays there if it is renamed. */
-    void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor);
-
-    /** The same for adjacent slices, which a store may read in one scan. */
-    default void forEach(
-            DirectorySlice first, DirectorySlice last, Consumer<DirectoryEntry> visitor) {
-        first.upTo(last).forEach(it -> forEach(it, visitor));
-    }
+    /**
+     * Visits the accounts of adjacent slices, which a store may read in one scan. Each account is
+     * in one slice, and stays there if it is renamed.
+     */
+    void forEach(DirectorySlice first, DirectorySlice last, Consumer<DirectoryEntry> visitor);
 
     /** Visits all records of deletions in the same way. */
     void forEachDeletion(Consumer<Deletion> visitor);
 
-    /** Visits the records of deletions of a slice. Each is in one. */
-    void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor);
-
-    /** The same for adjacent slices, which a store may read in one scan. */
-    default void forEachDeletion(
-            DirectorySlice first, DirectorySlice last, Consumer<Deletion> visitor) {
-        first.upTo(last).forEach(it -> forEachDeletion(it, visitor));
-    }
+    /** Visits the records of deletions of adjacent slices. Each is in one slice. */
+    void forEachDeletion(DirectorySlice first, DirectorySlice last, Consumer<Deletion> visitor);
 
     /** Deletes the record of this account's deletion; succeeds if there is none. */
     void forgetDeletion(AccountId account);
@@ -129,16 +118,19 @@ public interface AccountDirectory {
      * The records of the accounts that had one of these names or aliases, as they are written.
      * Cassandra has an index for that.
      */
-    default List<Deletion> findDeletions(Collection<LoginName> names) {
+    List<Deletion> findDeletions(Collection<LoginName> names);
+
+    /** Stores the record of an account that has no name here, in place of one with another time. */
+    void putDeletion(Deletion deletion);
+
+    /** {@link #findDeletions} for a store without an index. */
+    static List<Deletion> scanDeletions(AccountDirectory directory, Collection<LoginName> names) {
         List<Deletion> found = new ArrayList<>();
-        forEachDeletion(it -> {
+        directory.forEachDeletion(it -> {
             if (!Collections.disjoint(it.entry().names(), names)) {
                 found.add(it);
             }
         });
         return found;
     }
-
-    /** Stores the record of an account that has no name here, in place of one with another time. */
-    void putDeletion(Deletion deletion);
 }

@@ -27,9 +27,12 @@ public interface CredentialStore {
     boolean delete(AccountId account, String id);
 
     /** Deletes all credentials of an account. */
-    default void deleteAll(AccountId account) {
-        for (StoredCredential credential : list(account)) {
-            var _ = delete(account, credential.id());
+    void deleteAll(AccountId account);
+
+    /** {@link #deleteAll} for a store that deletes one credential at a time. */
+    static void deleteEach(CredentialStore store, AccountId account) {
+        for (StoredCredential credential : store.list(account)) {
+            var _ = store.delete(account, credential.id());
         }
     }
 }

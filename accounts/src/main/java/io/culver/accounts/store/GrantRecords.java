@@ -14,9 +14,7 @@ import java.util.UUID;
 public interface GrantRecords {
     void addKey(GrantKey key);
 
-    default Optional<GrantKey> findKey(UUID id) {
-        return keys().stream().filter(it -> it.id().equals(id)).findAny();
-    }
+    Optional<GrantKey> findKey(UUID id);
 
     /** All keys, in no particular order. Scans, and so is only for rounds. */
     List<GrantKey> keys();

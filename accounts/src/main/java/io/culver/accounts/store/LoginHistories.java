@@ -14,9 +14,7 @@ public interface LoginHistories {
     Optional<StoredLogins> find(AccountId account);
 
     /** As {@link #find}, but a change whose outcome is unknown may appear later. */
-    default Optional<StoredLogins> findQuickly(AccountId account) {
-        return find(account);
-    }
+    Optional<StoredLogins> findQuickly(AccountId account);
 
     /**
      * Replaces the history of this version, or adds one if {@code expected} is absent.
@@ -29,10 +27,13 @@ public interface LoginHistories {
     void delete(AccountId account);
 
     /** The last successful logins of those of some accounts that had one. May lack the newest. */
-    default Map<AccountId, Instant> lastOf(List<AccountId> accounts) {
+    Map<AccountId, Instant> lastOf(List<AccountId> accounts);
+
+    /** {@link #lastOf} for a store that reads one account at a time. */
+    static Map<AccountId, Instant> lastOfEach(LoginHistories store, List<AccountId> accounts) {
         Map<AccountId, Instant> last = new HashMap<>();
         for (AccountId account : accounts) {
-            find(account).flatMap(StoredLogins::last).ifPresent(it -> last.put(account, it));
+            store.find(account).flatMap(StoredLogins::last).ifPresent(it -> last.put(account, it));
         }
         return last;
     }

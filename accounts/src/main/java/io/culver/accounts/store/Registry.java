@@ -58,11 +58,9 @@ public interface Registry {
     @CanIgnoreReturnValue
     boolean delete(Row expected);
 
-    /** Visits the rows of all sections in a slice. The store decides which slice has a row. */
-    void forEach(DirectorySlice slice, Consumer<Row> visitor);
-
-    /** The same for adjacent slices, which a store may read in one scan. */
-    default void forEach(DirectorySlice first, DirectorySlice last, Consumer<Row> visitor) {
-        first.upTo(last).forEach(it -> forEach(it, visitor));
-    }
+    /**
+     * Visits the rows of all sections in adjacent slices, which a store may read in one scan. The
+     * store decides which slice has a row.
+     */
+    void forEach(DirectorySlice first, DirectorySlice last, Consumer<Row> visitor);
 }

@@ -88,21 +88,12 @@ public interface SharingRecords {
     void deleteAll(AccountId user);
 
     /** The record of this user and account. */
-    default Optional<Owner> find(AccountId user, AccountId owner) {
-        return owners(List.of(user), Integer.MAX_VALUE).stream()
-                .filter(it -> it.account().equals(owner))
-                .findAny();
-    }
+    Optional<Owner> find(AccountId user, AccountId owner);
 
     /**
-     * Visits user and account of each record in a slice. The store decides which slice has a
-     * record.
+     * Visits user and account of each record in adjacent slices, which a store may read in one
+     * scan. The store decides which slice has a record.
      */
-    void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor);
-
-    /** The same for adjacent slices, which a store may read in one scan. */
-    default void forEach(
-            DirectorySlice first, DirectorySlice last, BiConsumer<AccountId, AccountId> visitor) {
-        first.upTo(last).forEach(it -> forEach(it, visitor));
-    }
+    void forEach(
+            DirectorySlice first, DirectorySlice last, BiConsumer<AccountId, AccountId> visitor);
 }

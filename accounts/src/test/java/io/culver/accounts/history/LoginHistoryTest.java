@@ -268,6 +268,11 @@ class LoginHistoryTest {
         }
 
         @Override
+        public Optional<StoredLogins> findQuickly(AccountId account) {
+            return find(account);
+        }
+
+        @Override
         public boolean swap(AccountId account, Optional<UUID> expected, StoredLogins next) {
             beforeWrite.run();
             return stored.swap(account, expected, next);
@@ -276,6 +281,11 @@ class LoginHistoryTest {
         @Override
         public void delete(AccountId account) {
             stored.delete(account);
+        }
+
+        @Override
+        public Map<AccountId, Instant> lastOf(List<AccountId> accounts) {
+            return LoginHistories.lastOfEach(this, accounts);
         }
     }
 

@@ -15,6 +15,7 @@ import io.culver.imap.protocol.LoginConfig;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -131,7 +132,7 @@ final class StormHost implements AutoCloseable {
 
     private void addAccount(LoginName login) {
         var account = new AccountId(UUID.randomUUID());
-        store.accountLog().create(account);
+        store.accountLog().create(account, Head.EMPTY);
         store.accounts().directory().add(new DirectoryEntry(login, account, PASSWORD_HASH));
         UUID op = UUID.randomUUID();
         ByteBuffer id = ByteBuffer.allocate(2 * Long.BYTES);

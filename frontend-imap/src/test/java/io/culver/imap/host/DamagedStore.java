@@ -1,6 +1,7 @@
 package io.culver.imap.host;
 
 import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.store.BlobRows;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.Store;
@@ -88,7 +89,7 @@ public final class DamagedStore extends ForwardingLog {
         return !isWithoutCheckpoints && super.install(account, previous, next, floor);
     }
 
-    private final class Blobs implements BlobStore {
+    private final class Blobs extends BlobRows {
         private final BlobStore chunks;
 
         Blobs(BlobStore chunks) {
@@ -96,19 +97,19 @@ public final class DamagedStore extends ForwardingLog {
         }
 
         @Override
-        public void put(BlobId blob, int chunk, Octets octets) {
+        public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
             if (chunk == 0) {
                 blobs.add(blob);
             }
-            chunks.put(blob, chunk, octets);
+            chunks.putUnencrypted(blob, chunk, octets);
         }
 
         @Override
-        public Octets get(BlobId blob, int chunk) {
+        public Octets getUnencrypted(BlobId blob, int chunk) {
             if (lostBlobs.contains(blob)) {
                 throw new MailException(MailError.NO_SUCH_MESSAGE, "The message no longer exists");
             }
-            Octets octets = chunks.get(blob, chunk);
+            Octets octets = chunks.getUnencrypted(blob, chunk);
             return damagedBlobs.contains(blob) ? flipped(octets) : octets;
         }
 

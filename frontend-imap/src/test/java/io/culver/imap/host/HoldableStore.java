@@ -5,6 +5,7 @@ import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.ThreadLinks;
 import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.mailbox.store.memory.SimpleMessageStore;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
@@ -33,7 +34,7 @@ public final class HoldableStore {
         messages.reads.set(reads);
     }
 
-    private static final class Messages implements MessageStore {
+    private static final class Messages extends SimpleMessageStore {
         private final MessageStore memory;
         private final AtomicInteger reads = new AtomicInteger();
         private volatile CountDownLatch until = new CountDownLatch(0);

@@ -35,6 +35,7 @@ public final class ReplacedPort {
                 store.positions(),
                 store.marks(),
                 store.accounts(),
+                store.disk(),
                 store.backup(),
                 store.lostChanges(),
                 store.layout(),

@@ -12,6 +12,7 @@ import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -110,7 +111,7 @@ public final class ServedNode implements AutoCloseable {
     /** Adds an account without mailboxes. Its password is {@link CulverHost#PASSWORD}. */
     public AccountId addAccount(LoginName login) {
         var account = new AccountId(UUID.randomUUID());
-        store.accountLog().create(account);
+        store.accountLog().create(account, Head.EMPTY);
         store.accounts().directory().add(new DirectoryEntry(login, account, PASSWORD_HASH));
         var _ = new CredentialRepository(store.accounts().credentials()).add(account, SCRAM_KEYS);
         return account;

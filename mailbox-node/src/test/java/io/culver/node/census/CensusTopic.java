@@ -32,7 +32,9 @@ public record CensusTopic(AccountDirectory directory, AtomicLong disabled) imple
         var found = new AtomicLong();
         pass.forEachOwn(
                 DirectorySlice.ALL,
-                slice -> directory.forEach(slice, it -> found.addAndGet(it.isDisabled() ? 1 : 0)));
+                slice ->
+                        directory.forEach(
+                                slice, slice, it -> found.addAndGet(it.isDisabled() ? 1 : 0)));
         disabled.set(found.get());
     }
 }

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 final class Knife implements Hook {
     private static final Pattern READ =
             Pattern.compile(
-                    ".*\\.(find|list|get|head|forEach|is|has|require|entries|outlinedHead|page|owners|keys|sessionEnds|lastOf|sortKeys|threads|slimMetas|shared|loadedRows|deletionDelay|keepsOctets|compresses|beginnings|scrub|compaction|freeDisk|withoutBuckets|uncached|needsBucket|inForce|equals|toString).*");
+                    ".*\\.(find|list|get|head|forEach|is|has|require|entries|outlinedHead|page|owners|keys|sessionEnds|lastOf|sortKeys|threads|slimMetas|shared|loadedRows|deletionDelay|keepsOctets|compresses|beginnings|withoutBuckets|uncached|needsBucket|inForce|equals|toString).*");
     private static final Map<String, Boolean> IS_READ = new ConcurrentHashMap<>();
 
     private final CountDownLatch woken = new CountDownLatch(1);

@@ -37,7 +37,7 @@ public final class AccountUidls {
 
     /** Passes on all that is stored, page by page. */
     public void read(AccountId account, Consumer<Uidls> out) {
-        pages.forEach(account, page -> out.accept(UidlPageCodec.decode(page.value())));
+        UidlPages.forEach(pages, account, page -> out.accept(UidlPageCodec.decode(page.value())));
     }
 
     public Uidls read(AccountId account) {

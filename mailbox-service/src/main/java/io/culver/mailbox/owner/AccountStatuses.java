@@ -54,7 +54,7 @@ public final class AccountStatuses {
      * next read its log. The account's data are kept.
      */
     public void close(AccountId account) {
-        log.close(account);
+        AccountLog.close(log, account);
         owners.remove(account);
         var _ = damaged.head(account); // a deleted account does not count as damaged
     }

@@ -144,7 +144,7 @@ final class DamagedAccounts {
             return;
         }
         try {
-            logs.freeze(account);
+            AccountLog.freeze(logs, account);
             accounts.replace(account, State.NOTED, State.FROZEN);
         } catch (MailException failure) {
             log.atWarn()
@@ -218,7 +218,7 @@ final class DamagedAccounts {
      */
     void forget(AccountId account, Head head) {
         if (head.isFrozen()) {
-            logs.thaw(account);
+            AccountLog.thaw(logs, account);
             accounts.remove(account);
             reportSound(account);
         } else if (accounts.remove(account, State.NOTED)

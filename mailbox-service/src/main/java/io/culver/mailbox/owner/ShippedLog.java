@@ -246,7 +246,7 @@ public final class ShippedLog {
      */
     public void begin(AccountSnapshot snapshot) {
         var _ = stateOf(snapshot);
-        environment.log().create(account);
+        environment.log().create(account, Head.EMPTY);
         snapshot.objects()
                 .forEach((id, octets) -> environment.snapshots().put(account, id, octets));
         var commit = new Commit(new CommitId(environment.newId()), List.of(snapshot.entry()));

@@ -16,15 +16,11 @@ import java.util.Optional;
  * {@code NO_SUCH_ACCOUNT} if the log does not exist.
  */
 public interface AccountLog {
-    /** Creates an account's log; does nothing if it exists. */
-    default void create(AccountId account) {
-        create(account, Head.EMPTY);
-    }
-
     /**
-     * Creates an account's log without its first entries; does nothing if it exists.
+     * Creates an account's log, perhaps without its first entries; does nothing if it exists.
      *
-     * @param beginning names the last of the missing entries; without a checkpoint
+     * @param beginning {@link Head#EMPTY}, or names the last of the missing entries; without a
+     *     checkpoint
      */
     void create(AccountId account, Head beginning);
 
@@ -35,11 +31,7 @@ public interface AccountLog {
     Optional<Head> head(AccountId account);
 
     /** The {@link #head} of each of a few logs that exist; one read where the store can do that. */
-    default Map<AccountId, Head> heads(List<AccountId> accounts) {
-        Map<AccountId, Head> heads = new HashMap<>();
-        accounts.forEach(account -> head(account).ifPresent(it -> heads.put(account, it)));
-        return heads;
-    }
+    Map<AccountId, Head> heads(List<AccountId> accounts);
 
     /** As {@link #head}, with the outline that was stored last, in one read. */
     Optional<OutlinedHead> outlinedHead(AccountId account);
@@ -101,29 +93,29 @@ public interface AccountLog {
     void setStatus(AccountId account, Head.Status expected, Head.Status next);
 
     /** Makes the log of a damaged account refuse changes until it is thawed. */
-    default void freeze(AccountId account) {
-        setStatus(account, Head.Status.OPEN, Head.Status.FROZEN);
+    static void freeze(AccountLog log, AccountId account) {
+        log.setStatus(account, Head.Status.OPEN, Head.Status.FROZEN);
     }
 
     /** Makes a frozen log accept changes. */
-    default void thaw(AccountId account) {
-        setStatus(account, Head.Status.FROZEN, Head.Status.OPEN);
+    static void thaw(AccountLog log, AccountId account) {
+        log.setStatus(account, Head.Status.FROZEN, Head.Status.OPEN);
     }
 
     /**
      * Makes the log of a deleted account refuse changes until it is opened, whatever its status
      * was.
      */
-    default void close(AccountId account) {
-        setStatus(account, Head.Status.FOLLOWING, Head.Status.CLOSED);
-        setStatus(account, Head.Status.OPEN, Head.Status.CLOSED);
-        setStatus(account, Head.Status.FROZEN, Head.Status.CLOSED);
-        setStatus(account, Head.Status.MOVING, Head.Status.CLOSED);
+    static void close(AccountLog log, AccountId account) {
+        log.setStatus(account, Head.Status.FOLLOWING, Head.Status.CLOSED);
+        log.setStatus(account, Head.Status.OPEN, Head.Status.CLOSED);
+        log.setStatus(account, Head.Status.FROZEN, Head.Status.CLOSED);
+        log.setStatus(account, Head.Status.MOVING, Head.Status.CLOSED);
     }
 
     /** Makes a closed log accept changes. */
-    default void open(AccountId account) {
-        setStatus(account, Head.Status.CLOSED, Head.Status.OPEN);
+    static void open(AccountLog log, AccountId account) {
+        log.setStatus(account, Head.Status.CLOSED, Head.Status.OPEN);
     }
 
     /**
@@ -136,7 +128,12 @@ public interface AccountLog {
      * What repairs the logs of a restored cluster. Absent if a backup of this store is of one
      * moment.
      */
-    default Optional<LoadedRows> loadedRows() {
-        return Optional.empty();
+    Optional<LoadedRows> loadedRows();
+
+    /** {@link #heads} for a store that reads one log at a time. */
+    static Map<AccountId, Head> headOfEach(AccountLog log, List<AccountId> accounts) {
+        Map<AccountId, Head> heads = new HashMap<>();
+        accounts.forEach(account -> log.head(account).ifPresent(it -> heads.put(account, it)));
+        return heads;
     }
 }

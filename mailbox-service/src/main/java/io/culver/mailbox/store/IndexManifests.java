@@ -13,9 +13,7 @@ public interface IndexManifests {
     Optional<IndexManifest> find(AccountId account);
 
     /** As {@link #find}, for rounds. A change whose outcome is unknown may appear later. */
-    default Optional<IndexManifest> findQuickly(AccountId account) {
-        return find(account);
-    }
+    Optional<IndexManifest> findQuickly(AccountId account);
 
     /**
      * Replaces the manifest of this version, or adds one if {@code expected} is absent. Durable

@@ -25,30 +25,18 @@ public interface MessageStore {
     void put(AccountId account, EmailId id, MessageMeta meta);
 
     /**
-     * Whether a message of this size is stored whole by {@link #put(AccountId, EmailId,
-     * MessageMeta, Octets)}. The store compresses such a message itself. Other messages have their
-     * octets in the {@link BlobStore}.
+     * Whether a message of this size is stored whole by {@link #put(AccountId, NewContent)}. The
+     * store compresses such a message itself. Other messages have their octets in the {@link
+     * BlobStore}.
      */
-    default boolean keepsOctets(DataSize size) {
-        return false;
-    }
+    boolean keepsOctets(DataSize size);
 
     /**
-     * Stores a meta together with the only chunk of its message, which {@link
-     * BlobStore#beginnings(AccountId, Map)} returns. Both are durable at the latest when a later
-     * append to the account's log returns.
+     * Stores a meta, with the only chunk of its message if it has one, which {@link
+     * BlobStore#beginnings} returns. Both are durable at the latest when a later append to the
+     * account's log returns.
      */
-    default void put(AccountId account, EmailId id, MessageMeta meta, Octets chunk) {
-        throw new UnsupportedOperationException("octets are in the blob store");
-    }
-
-    /** Stores one content, with its chunk if it has one. */
-    default void put(AccountId account, NewContent content) {
-        content.chunk()
-                .ifPresentOrElse(
-                        chunk -> put(account, content.email(), content.meta(), chunk),
-                        () -> put(account, content.email(), content.meta()));
-    }
+    void put(AccountId account, NewContent content);
 
     /**
      * Stores contents that have no meta yet, in as few writes as possible. Durable as those of
@@ -56,9 +44,7 @@ public interface MessageStore {
      *
      * @param isImport whether they are old mail, which nobody reads soon
      */
-    default void putAll(AccountId account, List<NewContent> contents, boolean isImport) {
-        contents.forEach(it -> put(account, it));
-    }
+    void putAll(AccountId account, List<NewContent> contents, boolean isImport);
 
     /**
      * Returns the metas of up to 1,000 ids, as far as they exist. If they are large, the page
@@ -71,17 +57,13 @@ public interface MessageStore {
      * the parts name the {@link MetaPart#HEADER}, a node with buckets reads whole metas from there,
      * and can fail with {@code UNAVAILABLE}.
      */
-    default MetaPage get(AccountId account, List<EmailId> ids, Set<MetaPart> parts) {
-        return get(account, ids);
-    }
+    MetaPage get(AccountId account, List<EmailId> ids, Set<MetaPart> parts);
 
     /** Deletes a meta, and what is kept with it; succeeds if it does not exist. */
     void delete(AccountId account, EmailId id);
 
     /** The same for up to 1,000 metas, in as few writes as possible. */
-    default void deleteAll(AccountId account, Collection<EmailId> ids) {
-        ids.forEach(it -> delete(account, it));
-    }
+    void deleteAll(AccountId account, Collection<EmailId> ids);
 
     /**
      * Returns the sort keys of up to 1,000 ids, and maybe of others. {@link #put} stores them with
@@ -95,7 +77,5 @@ public interface MessageStore {
     ThreadLinks threads();
 
     /** Absent if the store keeps the whole metas of old mail. */
-    default Optional<SlimMetas> slimMetas() {
-        return Optional.empty();
-    }
+    Optional<SlimMetas> slimMetas();
 }

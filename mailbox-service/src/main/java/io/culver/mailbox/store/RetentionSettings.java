@@ -17,7 +17,5 @@ public interface RetentionSettings {
     void delete(AccountId account);
 
     /** The setting by which the past is kept. At a standby, it is longer than the stored one. */
-    default Optional<RetentionSetting> inForce(AccountId account) {
-        return find(account);
-    }
+    Optional<RetentionSetting> inForce(AccountId account);
 }

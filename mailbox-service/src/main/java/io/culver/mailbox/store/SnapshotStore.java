@@ -25,10 +25,8 @@ public interface SnapshotStore {
      * How long an object must stay after the last checkpoint that needs it was replaced: a backup
      * may copy the objects that much later than the logs.
      */
-    default Duration deletionDelay() {
-        return Duration.ZERO;
-    }
+    Duration deletionDelay();
 
     /** Fails with {@code UNAVAILABLE} if the disk has no room for accounts to grow by copies. */
-    default void requireRoomForCopies() {}
+    void requireRoomForCopies();
 }

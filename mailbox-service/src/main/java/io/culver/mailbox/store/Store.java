@@ -1,6 +1,7 @@
 package io.culver.mailbox.store;
 
 import io.culver.accounts.store.AccountStore;
+import io.culver.storage.Disk;
 import io.culver.storage.LostChanges;
 import io.culver.storage.StoreBackup;
 import io.culver.storage.StoreLayout;
@@ -28,6 +29,7 @@ public record Store(
         LogPositions positions,
         StoreMarks marks,
         AccountStore accounts,
+        Disk disk,
         StoreBackup backup,
         LostChanges lostChanges,
         Optional<Encryption> encryption,
@@ -49,6 +51,7 @@ public record Store(
             LogPositions positions,
             StoreMarks marks,
             AccountStore accounts,
+            Disk disk,
             StoreBackup backup,
             LostChanges lostChanges,
             Supplier<StoreLayout> layout,
@@ -66,6 +69,7 @@ public record Store(
                 positions,
                 marks,
                 accounts,
+                disk,
                 backup,
                 lostChanges,
                 Optional.empty(),
@@ -88,6 +92,7 @@ public record Store(
                 positions,
                 marks,
                 accounts,
+                disk,
                 backup,
                 lostChanges,
                 encryption,
@@ -110,6 +115,7 @@ public record Store(
                 positions,
                 marks,
                 accounts,
+                disk,
                 backup,
                 lostChanges,
                 encryption,

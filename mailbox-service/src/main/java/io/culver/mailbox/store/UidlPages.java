@@ -29,11 +29,11 @@ public interface UidlPages {
     void deleteAll(AccountId account);
 
     /** Visits all pages in the order of their numbers. */
-    default void forEach(AccountId account, Consumer<Page> visitor) {
-        List<Page> pages = list(account, 0);
+    static void forEach(UidlPages store, AccountId account, Consumer<Page> visitor) {
+        List<Page> pages = store.list(account, 0);
         pages.forEach(visitor);
         while (pages.size() == PER_READ) {
-            pages = list(account, pages.getLast().number() + 1);
+            pages = store.list(account, pages.getLast().number() + 1);
             pages.forEach(visitor);
         }
     }

@@ -59,7 +59,7 @@ public final class AccountLogLifecycle implements MailLifecycle {
 
     @Override
     public void create(AccountId account, Map<QuotaResource, QuotaSetting> quota) {
-        log.create(account);
+        log.create(account, Head.EMPTY);
         List<Request> requests = new ArrayList<>();
         add(requests, MailboxName.INBOX, Optional.empty());
         for (SpecialUse use : USUAL) {

@@ -175,7 +175,7 @@ public final class SweepRounds {
                         pause.forAbout(interval);
                     }
                 };
-        tryListing(() -> directory.forEachDeletion(slice, remove));
+        tryListing(() -> directory.forEachDeletion(slice, slice, remove));
         tryListing(() -> list(slice, sweep));
     }
 
@@ -224,6 +224,7 @@ public final class SweepRounds {
     private void list(DirectorySlice slice, Consumer<AccountId> visitor) {
         var count = new AtomicLong();
         directory.forEach(
+                slice,
                 slice,
                 entry -> {
                     count.incrementAndGet();

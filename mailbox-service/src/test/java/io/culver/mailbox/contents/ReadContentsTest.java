@@ -11,6 +11,7 @@ import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.store.BlobRows;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.ReplacedPort;
 import io.culver.mailbox.store.Store;
@@ -139,15 +140,15 @@ class ReadContentsTest {
         }
         var batches = new CountDownLatch(2);
         BlobStore observed =
-                new BlobStore() {
+                new BlobRows() {
                     @Override
-                    public void put(BlobId blob, int chunk, Octets octets) {
-                        memory.blobs().put(blob, chunk, octets);
+                    public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
+                        memory.blobs().putUnencrypted(blob, chunk, octets);
                     }
 
                     @Override
-                    public Octets get(BlobId blob, int chunk) {
-                        return memory.blobs().get(blob, chunk);
+                    public Octets getUnencrypted(BlobId blob, int chunk) {
+                        return memory.blobs().getUnencrypted(blob, chunk);
                     }
 
                     @Override
@@ -342,16 +343,16 @@ class ReadContentsTest {
     private Store observed(Runnable step) {
         return ReplacedPort.in(
                 memory,
-                new BlobStore() {
+                new BlobRows() {
                     @Override
-                    public void put(BlobId blob, int chunk, Octets octets) {
-                        memory.blobs().put(blob, chunk, octets);
+                    public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
+                        memory.blobs().putUnencrypted(blob, chunk, octets);
                     }
 
                     @Override
-                    public Octets get(BlobId blob, int chunk) {
+                    public Octets getUnencrypted(BlobId blob, int chunk) {
                         step.run();
-                        return memory.blobs().get(blob, chunk);
+                        return memory.blobs().getUnencrypted(blob, chunk);
                     }
 
                     @Override

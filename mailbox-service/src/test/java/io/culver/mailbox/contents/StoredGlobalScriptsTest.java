@@ -44,6 +44,11 @@ class StoredGlobalScriptsTest {
         }
 
         @Override
+        public Optional<IndexManifest> findQuickly(AccountId account) {
+            return find(account);
+        }
+
+        @Override
         public boolean swap(AccountId account, Optional<UUID> expected, IndexManifest next) {
             return !isContended && store.swap(account, expected, next);
         }

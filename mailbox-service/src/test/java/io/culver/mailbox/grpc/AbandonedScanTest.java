@@ -5,13 +5,17 @@ import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.TextSearchLimits;
+import io.culver.mailbox.store.BlobRows;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.ReplacedPort;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.AccountId;
 import io.culver.model.BlobId;
+import io.culver.model.EmailId;
 import io.culver.model.Octets;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Uid;
@@ -22,7 +26,6 @@ import io.culver.proto.mailbox.v1.SearchRequest;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -81,7 +84,7 @@ class AbandonedScanTest {
     }
 
     /** After {@link #hold}, the next read blocks until its caller has disconnected. */
-    private static final class SlowBlobs implements BlobStore {
+    private static final class SlowBlobs extends BlobRows {
         private final BlobStore blobs;
         private final AtomicInteger reads = new AtomicInteger();
         private final AtomicBoolean isHolding = new AtomicBoolean();
@@ -101,24 +104,24 @@ class AbandonedScanTest {
         }
 
         @Override
-        public void put(BlobId blob, int chunk, Octets octets) {
-            blobs.put(blob, chunk, octets);
+        public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
+            blobs.putUnencrypted(blob, chunk, octets);
         }
 
         @Override
-        public Octets get(BlobId blob, int chunk) {
-            return blobs.get(blob, chunk);
+        public Octets getUnencrypted(BlobId blob, int chunk) {
+            return blobs.getUnencrypted(blob, chunk);
         }
 
         @Override
-        public Map<BlobId, Octets> beginnings(Collection<BlobId> some) {
+        public Map<BlobId, Octets> beginnings(AccountId account, Map<EmailId, Blob> some) {
             reads.incrementAndGet();
             if (isHolding.get()) {
                 held.countDown();
                 eventually(() -> Context.current().isCancelled());
                 isHolding.set(false);
             }
-            return blobs.beginnings(some);
+            return blobs.beginnings(account, some);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.culver.mailbox.grpc;
 
+import io.culver.mailbox.store.BlobRows;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
@@ -7,6 +8,7 @@ import io.culver.mailbox.store.ReplacedPort;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.ThreadLinks;
 import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.mailbox.store.memory.SimpleMessageStore;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
@@ -76,7 +78,7 @@ final class CountingStore {
 
     private record MetaKey(AccountId account, EmailId email) {}
 
-    private static final class CountingBlobs implements BlobStore {
+    private static final class CountingBlobs extends BlobRows {
         private final BlobStore memory;
         private final Set<ChunkKey> held = ConcurrentHashMap.newKeySet();
         private final AtomicInteger underWay = new AtomicInteger();
@@ -88,17 +90,17 @@ final class CountingStore {
         }
 
         @Override
-        public void put(BlobId blob, int chunk, Octets octets) {
+        public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
             most.accumulateAndGet(underWay.incrementAndGet(), Math::max);
-            memory.put(blob, chunk, octets);
+            memory.putUnencrypted(blob, chunk, octets);
             held.add(new ChunkKey(blob, chunk));
             underWay.decrementAndGet();
         }
 
         @Override
-        public Octets get(BlobId blob, int chunk) {
+        public Octets getUnencrypted(BlobId blob, int chunk) {
             reads.incrementAndGet();
-            return memory.get(blob, chunk);
+            return memory.getUnencrypted(blob, chunk);
         }
 
         @Override
@@ -108,7 +110,7 @@ final class CountingStore {
         }
     }
 
-    private static final class CountingMessages implements MessageStore {
+    private static final class CountingMessages extends SimpleMessageStore {
         private final MessageStore memory;
         private final Set<MetaKey> held = ConcurrentHashMap.newKeySet();
         private final AtomicBoolean isRefusing = new AtomicBoolean();

@@ -16,6 +16,7 @@ import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -73,7 +74,7 @@ class PeerNodesTest {
 
     @BeforeEach
     void start() throws IOException {
-        store.accountLog().create(ACCOUNT);
+        store.accountLog().create(ACCOUNT, Head.EMPTY);
         first = service(Peers.NONE, new SimpleMeterRegistry());
         firstServer = serve(name, first);
         second = service(new PeerNodes(Nodes.one(toFirst), _ -> false, first.threads()), meters);

@@ -159,7 +159,11 @@ class AccountRemovalTest {
 
     private boolean hasChunk(EmailId email) {
         try {
-            return rig.store().blobs().get(ContentBlob.of(OwnerRig.ACCOUNT, email), 0).size() > 0;
+            return rig.store()
+                            .blobs()
+                            .getUnencrypted(ContentBlob.of(OwnerRig.ACCOUNT, email), 0)
+                            .size()
+                    > 0;
         } catch (MailException gone) {
             assertEquals(MailError.NO_SUCH_MESSAGE, gone.error());
             return false;

@@ -80,6 +80,14 @@ class CheckpointTest {
             ids.forEach(live::remove);
         }
 
+        @Override
+        public Duration deletionDelay() {
+            return Duration.ZERO;
+        }
+
+        @Override
+        public void requireRoomForCopies() {}
+
         long liveOctets() {
             return live.values().stream().mapToLong(it -> it).sum();
         }
@@ -255,7 +263,7 @@ class CheckpointTest {
         AccountOwners node = rig.node(DataSize.ofKibibytes(1));
         for (int i = 0; i < 5; i++) {
             AccountId account = new AccountId(new UUID(2, i));
-            rig.log().create(account);
+            rig.log().create(account, Head.EMPTY);
             rig.create(node.owner(account), "a");
         }
         for (int i = 0; i < 5; i++) {
@@ -323,6 +331,14 @@ class CheckpointTest {
                     public void delete(AccountId account, Collection<ObjectId> ids) {
                         it.delete(account, ids);
                     }
+
+                    @Override
+                    public Duration deletionDelay() {
+                        return Duration.ZERO;
+                    }
+
+                    @Override
+                    public void requireRoomForCopies() {}
                 });
         beforeRoot.add(() -> {
             for (int i = 0; i < 6; i++) {

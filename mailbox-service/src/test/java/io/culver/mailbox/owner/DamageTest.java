@@ -14,6 +14,7 @@ import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.Story;
 import io.culver.mailbox.limits.CheckpointLimits;
+import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.memory.ForwardingLog;
@@ -118,7 +119,7 @@ class DamageTest {
     private static Octets foreign() {
         OwnerRig other = new OwnerRig(5);
         AccountId stranger = new AccountId(new UUID(9, 9));
-        other.log().create(stranger);
+        other.log().create(stranger, Head.EMPTY);
         AccountOwner owner = other.node().owner(stranger);
         other.create(owner, "a");
         for (int i = 0; i < 5; i++) {
@@ -380,8 +381,8 @@ class DamageTest {
      */
     @Test
     void aLogThatIsThawedWhileAChangeIsRefusedStaysThawed() {
-        log().freeze(OwnerRig.ACCOUNT);
-        log().onRefusal = () -> log().thaw(OwnerRig.ACCOUNT);
+        AccountLog.freeze(log(), OwnerRig.ACCOUNT);
+        log().onRefusal = () -> AccountLog.thaw(log(), OwnerRig.ACCOUNT);
         assertCorrupt(() -> rig.append(writer, "a", 1));
 
         rig.append(writer, "a", 1);
@@ -395,7 +396,7 @@ class DamageTest {
         log().entries =
                 it -> {
                     log().entries = UnaryOperator.identity();
-                    log().freeze(OwnerRig.ACCOUNT);
+                    AccountLog.freeze(log(), OwnerRig.ACCOUNT);
                     assertFalse(node.retention().sweep(OwnerRig.ACCOUNT));
                     return it;
                 };

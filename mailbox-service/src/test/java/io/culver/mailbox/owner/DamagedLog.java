@@ -50,10 +50,10 @@ final class DamagedLog extends ForwardingLog {
     }
 
     @Override
-    public void freeze(AccountId account) {
-        if (cannotFreeze) {
+    public void setStatus(AccountId account, Head.Status expected, Head.Status next) {
+        if (cannotFreeze && next == Head.Status.FROZEN) {
             throw new MailException(MailError.UNAVAILABLE, "The store does not answer");
         }
-        super.freeze(account);
+        super.setStatus(account, expected, next);
     }
 }

@@ -91,7 +91,7 @@ class DroppedPastTest {
 
     private boolean isStored(int number) {
         try {
-            return rig.store().blobs().get(blobs.get(number), 0).size() > 0;
+            return rig.store().blobs().getUnencrypted(blobs.get(number), 0).size() > 0;
         } catch (MailException gone) {
             assertEquals(MailError.NO_SUCH_MESSAGE, gone.error());
             return false;

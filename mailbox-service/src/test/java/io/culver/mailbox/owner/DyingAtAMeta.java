@@ -3,6 +3,7 @@ package io.culver.mailbox.owner;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.ThreadLinks;
+import io.culver.mailbox.store.memory.SimpleMessageStore;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
@@ -11,7 +12,13 @@ import java.util.List;
 import java.util.Map;
 
 /** The messages as a node stores them that dies before it writes a meta. */
-record DyingAtAMeta(MessageStore store) implements MessageStore {
+final class DyingAtAMeta extends SimpleMessageStore {
+    private final MessageStore store;
+
+    DyingAtAMeta(MessageStore store) {
+        this.store = store;
+    }
+
     @Override
     public void put(AccountId account, EmailId id, MessageMeta meta) {
         throw new AssertionError("the node dies");

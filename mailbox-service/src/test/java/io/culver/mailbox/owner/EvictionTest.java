@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.watch.Notice;
 import io.culver.mailbox.watch.Watch;
 import io.culver.mailbox.watch.Watches;
@@ -181,7 +182,7 @@ class EvictionTest {
     }
 
     private AccountId newAccount(int number) {
-        rig.log().create(id(number));
+        rig.log().create(id(number), Head.EMPTY);
         return id(number);
     }
 

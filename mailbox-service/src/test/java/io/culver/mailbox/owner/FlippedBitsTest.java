@@ -20,6 +20,7 @@ import io.culver.model.MailboxDelta;
 import io.culver.model.MailboxId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -94,6 +95,14 @@ class FlippedBitsTest {
             ids.forEach(objects::remove);
             snapshots.delete(account, ids);
         }
+
+        @Override
+        public Duration deletionDelay() {
+            return Duration.ZERO;
+        }
+
+        @Override
+        public void requireRoomForCopies() {}
     }
 
     /** The answers to all requests that read the account. */

@@ -3,6 +3,7 @@ package io.culver.mailbox.owner;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.Flag;
@@ -83,7 +84,7 @@ class HeapEstimateTest {
                 IntStream.range(0, shape.accounts)
                         .mapToObj(it -> new AccountId(new UUID(1 + attempt, it)))
                         .toList();
-        accounts.forEach(rig.log()::create);
+        accounts.forEach(id -> rig.log().create(id, Head.EMPTY));
         assertCovered("grown", owners(accounts, shape.growth));
         assertCovered("loaded", owners(accounts, (_, owner) -> owner.current()));
     }

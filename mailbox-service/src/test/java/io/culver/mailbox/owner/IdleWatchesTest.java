@@ -47,7 +47,7 @@ class IdleWatchesTest {
         var random = new Random(1);
         for (int i = 0; i < ACCOUNTS; i++) {
             accounts.add(new AccountId(new UUID(random.nextLong(), random.nextLong())));
-            rig.log().create(accounts.getLast());
+            rig.log().create(accounts.getLast(), Head.EMPTY);
         }
         rig.withLog(log ->
                 new ForwardingLog(log) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.CheckpointLimits;
+import io.culver.mailbox.store.AccountLog;
 import io.culver.model.AccountId;
 import io.culver.model.AnnotationName;
 import io.culver.model.NameForm;
@@ -80,7 +81,7 @@ class NameFormAtLoginTest {
 
     @Test
     void anAccountThatIsNotOpenIsLeftToItsNode() {
-        rig.log().close(ACCOUNT);
+        AccountLog.close(rig.log(), ACCOUNT);
         assertEquals(Optional.empty(), found());
     }
 }

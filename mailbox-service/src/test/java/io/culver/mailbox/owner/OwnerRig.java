@@ -73,7 +73,7 @@ public final class OwnerRig {
 
     public OwnerRig(long seed) {
         random = new Random(seed);
-        log.create(ACCOUNT);
+        log.create(ACCOUNT, Head.EMPTY);
     }
 
     public OwnerRig retaining(Duration time) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.handover.AccountsInUse;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -62,7 +63,7 @@ class RecentMessagesTest {
         AccountOwners small = rig.node(new DataSize(1));
         select(small);
         var other = new AccountId(new UUID(2, 2));
-        rig.log().create(other);
+        rig.log().create(other, Head.EMPTY);
         var _ = small.owner(other).current();
 
         eventually(() -> status(rig.node()) == 0);

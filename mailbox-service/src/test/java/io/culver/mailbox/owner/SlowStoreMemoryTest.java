@@ -7,6 +7,7 @@ import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MemoryLimits;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -14,6 +15,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.testkit.Eventually;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -39,7 +41,7 @@ class SlowStoreMemoryTest {
         try (AccountOwners node = rig.node()) {
             for (int i = 0; i < ACCOUNTS; i++) {
                 accounts.add(new AccountId(new UUID(2, i)));
-                log.create(accounts.getLast());
+                log.create(accounts.getLast(), Head.EMPTY);
                 rig.create(node.owner(accounts.getLast()), "a");
             }
         }
@@ -181,5 +183,13 @@ class SlowStoreMemoryTest {
         public void delete(AccountId account, Collection<ObjectId> ids) {
             store.delete(account, ids);
         }
+
+        @Override
+        public Duration deletionDelay() {
+            return Duration.ZERO;
+        }
+
+        @Override
+        public void requireRoomForCopies() {}
     }
 }

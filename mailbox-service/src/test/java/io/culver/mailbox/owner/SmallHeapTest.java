@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.culver.mailbox.contents.FetchRows;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.MemoryLimits;
+import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.AccountUse;
 import io.culver.model.DataSize;
@@ -54,7 +55,7 @@ class SmallHeapTest {
         if (hasCheckpoint) {
             roomy.close();
         }
-        rig.log().create(SMALL);
+        rig.log().create(SMALL, Head.EMPTY);
         AccountOwners node = rig.inProcessWith(HEAP).node(HEAP);
 
         assertTooLarge(() -> node.owner(LARGE).current());
@@ -89,7 +90,7 @@ class SmallHeapTest {
     @Test
     void makesRoomBeforeItReadsTheMessages() {
         var residents = new ResidentAccounts(HEAP, Duration.ZERO, Runnable::run, metrics);
-        rig.log().create(SMALL);
+        rig.log().create(SMALL, Head.EMPTY);
         AccountOwners node = rig.node();
         fill(node.owner(SMALL), 8_192);
         residents.use(SMALL, node::owner);
@@ -176,7 +177,7 @@ class SmallHeapTest {
         logger.setAdditive(false);
         try {
             for (AccountId it : all) {
-                rig.log().create(it);
+                rig.log().create(it, Head.EMPTY);
                 damaged.note(it, "test", false);
             }
         } finally {

@@ -120,9 +120,9 @@ class SpareEmailIdsTest {
     @Test
     void idsAreDroppedIfAnotherLogHasGivenThemToAnotherNode() {
         long first = deliverAndEvict();
-        rig.log().close(ACCOUNT);
+        AccountLog.close(rig.log(), ACCOUNT);
         rig.log().delete(ACCOUNT);
-        rig.log().create(ACCOUNT);
+        rig.log().create(ACCOUNT, Head.EMPTY);
         storeOneMessage();
         assertEquals(first, deliver(rig.owner()));
 

@@ -90,7 +90,7 @@ abstract class SweptAccount {
 
     boolean isStored(int number) {
         try {
-            return rig.store().blobs().get(blobs.get(number), 0).size() > 0;
+            return rig.store().blobs().getUnencrypted(blobs.get(number), 0).size() > 0;
         } catch (MailException gone) {
             assertEquals(MailError.NO_SUCH_MESSAGE, gone.error());
             return false;

@@ -9,6 +9,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.store.BlobRows;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.IndexManifest;
 import io.culver.mailbox.store.RetentionSetting;
@@ -352,7 +353,15 @@ class IndexCopiesTest {
     }
 
     /** Records the stored blobs. */
-    private record Blobs(BlobStore store, Set<BlobId> ids) implements BlobStore {
+    private static final class Blobs extends BlobRows {
+        private final BlobStore store;
+        private final Set<BlobId> ids;
+
+        Blobs(BlobStore store, Set<BlobId> ids) {
+            this.store = store;
+            this.ids = ids;
+        }
+
         Blobs(BlobStore store) {
             this(store, ConcurrentHashMap.newKeySet());
         }
@@ -362,14 +371,14 @@ class IndexCopiesTest {
         }
 
         @Override
-        public void put(BlobId blob, int chunk, Octets octets) {
+        public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
             ids.add(blob);
-            store.put(blob, chunk, octets);
+            store.putUnencrypted(blob, chunk, octets);
         }
 
         @Override
-        public Octets get(BlobId blob, int chunk) {
-            return store.get(blob, chunk);
+        public Octets getUnencrypted(BlobId blob, int chunk) {
+            return store.getUnencrypted(blob, chunk);
         }
 
         @Override

@@ -14,6 +14,7 @@ import io.culver.model.LoginName;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
@@ -59,13 +60,23 @@ class SharedWithAnyoneTest {
         }
 
         @Override
-        public void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor) {
+        public void forEach(
+                DirectorySlice first,
+                DirectorySlice last,
+                BiConsumer<AccountId, AccountId> visitor) {
             throw new UnsupportedOperationException();
         }
 
         @Override
         public void deleteAll(AccountId user) {
             memory.sharing().deleteAll(user);
+        }
+
+        @Override
+        public Optional<Owner> find(AccountId user, AccountId owner) {
+            return owners(List.of(user), Integer.MAX_VALUE).stream()
+                    .filter(it -> it.account().equals(owner))
+                    .findAny();
         }
     }
 

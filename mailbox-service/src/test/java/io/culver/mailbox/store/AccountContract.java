@@ -48,7 +48,7 @@ public abstract class AccountContract {
 
     @BeforeEach
     void createAccount() {
-        store().accountLog().create(account);
+        store().accountLog().create(account, Head.EMPTY);
     }
 
     /** The clock of all nodes. */

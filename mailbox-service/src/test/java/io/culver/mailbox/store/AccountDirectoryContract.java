@@ -350,13 +350,14 @@ public abstract class AccountDirectoryContract {
             directory()
                     .forEach(
                             slice,
+                            slice,
                             it -> {
                                 visited.add(it);
                                 if (entries.contains(it)) {
                                     used.add(slice);
                                 }
                             });
-            directory().forEachDeletion(slice, visited::add);
+            directory().forEachDeletion(slice, slice, visited::add);
         }
         entries.forEach(it -> assertEquals(1, Collections.frequency(visited, it)));
         deletions.forEach(it -> assertEquals(1, Collections.frequency(visited, it)));

@@ -38,7 +38,7 @@ public abstract class AccountLogContract {
 
     @BeforeEach
     void create() {
-        log().create(account);
+        log().create(account, Head.EMPTY);
     }
 
     @Test
@@ -50,7 +50,7 @@ public abstract class AccountLogContract {
     @Test
     void creatingAgainChangesNothing() {
         Head head = appended(Head.EMPTY, commit("one"));
-        log().create(account);
+        log().create(account, Head.EMPTY);
         assertEquals(Optional.of(head), log().head(account));
     }
 
@@ -63,7 +63,7 @@ public abstract class AccountLogContract {
     void readsTheHeadsOfSeveralLogs() {
         Head head = appended(Head.EMPTY, commit("one"));
         AccountId other = new AccountId(UUID.randomUUID());
-        log().create(other);
+        log().create(other, Head.EMPTY);
         assertEquals(
                 Map.of(account, head, other, Head.EMPTY),
                 log().heads(List.of(account, new AccountId(UUID.randomUUID()), other)));
@@ -78,8 +78,8 @@ public abstract class AccountLogContract {
         refused(
                 MailError.NO_SUCH_ACCOUNT,
                 () -> log().install(stranger, Optional.empty(), next, ModSeq.ZERO));
-        refused(MailError.NO_SUCH_ACCOUNT, () -> log().freeze(stranger));
-        refused(MailError.NO_SUCH_ACCOUNT, () -> log().thaw(stranger));
+        refused(MailError.NO_SUCH_ACCOUNT, () -> AccountLog.freeze(log(), stranger));
+        refused(MailError.NO_SUCH_ACCOUNT, () -> AccountLog.thaw(log(), stranger));
         assertEquals(Optional.empty(), log().head(stranger));
     }
 
@@ -322,16 +322,16 @@ public abstract class AccountLogContract {
     @Test
     void aFrozenLogRefusesChangesUntilItIsThawed() {
         Head head = appended(Head.EMPTY, commit("one"));
-        log().freeze(account);
-        log().freeze(account);
+        AccountLog.freeze(log(), account);
+        AccountLog.freeze(log(), account);
 
         assertEquals(Optional.of(head.with(Head.Status.FROZEN)), log().head(account));
         refused(MailError.CORRUPTION, () -> log().append(account, head, commit("two")));
         assertFalse(log().install(account, Optional.empty(), checkpoint(1), ModSeq.ZERO));
         assertEquals(List.of(1L), seqs(log().entries(account, ModSeq.ZERO, ALL)));
 
-        log().thaw(account);
-        log().thaw(account);
+        AccountLog.thaw(log(), account);
+        AccountLog.thaw(log(), account);
         assertEquals(Optional.of(head), log().head(account));
         assertTrue(log().install(account, Optional.empty(), checkpoint(1), ModSeq.ZERO));
         appended(head, commit("two"));
@@ -340,18 +340,18 @@ public abstract class AccountLogContract {
     @Test
     void aClosedLogRefusesChangesUntilItIsOpened() {
         Head head = appended(Head.EMPTY, commit("one"));
-        log().freeze(account);
-        log().close(account);
-        log().close(account);
-        log().freeze(account);
-        log().thaw(account);
+        AccountLog.freeze(log(), account);
+        AccountLog.close(log(), account);
+        AccountLog.close(log(), account);
+        AccountLog.freeze(log(), account);
+        AccountLog.thaw(log(), account);
 
         assertEquals(Optional.of(head.with(Head.Status.CLOSED)), log().head(account));
         refused(MailError.NO_SUCH_ACCOUNT, () -> log().append(account, head, commit("two")));
         assertFalse(log().install(account, Optional.empty(), checkpoint(1), ModSeq.ZERO));
         assertEquals(List.of(1L), seqs(log().entries(account, ModSeq.ZERO, ALL)));
 
-        log().open(account);
+        AccountLog.open(log(), account);
         assertEquals(Optional.of(head), log().head(account));
         appended(head, commit("two"));
     }
@@ -364,7 +364,7 @@ public abstract class AccountLogContract {
         assertEquals(Optional.of(head.with(Head.Status.MOVING)), log().head(account));
         refused(MailError.UNAVAILABLE, () -> log().append(account, head, commit("two")));
         assertFalse(log().install(account, Optional.empty(), checkpoint(1), ModSeq.ZERO));
-        log().close(account);
+        AccountLog.close(log(), account);
         assertEquals(Optional.of(head.with(Head.Status.CLOSED)), log().head(account));
     }
 
@@ -396,13 +396,13 @@ public abstract class AccountLogContract {
         log().delete(account);
         appended(head, commit("two"));
 
-        log().close(account);
+        AccountLog.close(log(), account);
         log().delete(account);
         log().delete(account);
         assertEquals(Optional.empty(), log().head(account));
         refused(MailError.NO_SUCH_ACCOUNT, () -> log().entries(account, ModSeq.ZERO, ALL));
 
-        log().create(account);
+        log().create(account, Head.EMPTY);
         assertEquals(List.of(), log().entries(account, ModSeq.ZERO, ALL));
         appended(Head.EMPTY, commit("new"));
     }
@@ -412,7 +412,7 @@ public abstract class AccountLogContract {
     void repeatingACommitOfAFrozenLogReportsItAsAppended() {
         Commit first = commit("one");
         Head head = appended(Head.EMPTY, first);
-        log().freeze(account);
+        AccountLog.freeze(log(), account);
 
         assertEquals(head, appended(Head.EMPTY, first).with(Head.Status.OPEN));
         assertEquals(
@@ -423,7 +423,7 @@ public abstract class AccountLogContract {
     @Test
     void accountsAreIndependent() {
         AccountId other = new AccountId(UUID.randomUUID());
-        log().create(other);
+        log().create(other, Head.EMPTY);
         appended(Head.EMPTY, commit("mine"));
         assertEquals(Optional.of(Head.EMPTY), log().head(other));
         assertEquals(List.of(), log().entries(other, ModSeq.ZERO, ALL));

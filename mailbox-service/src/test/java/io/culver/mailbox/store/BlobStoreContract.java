@@ -3,8 +3,12 @@ package io.culver.mailbox.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.model.AccountId;
 import io.culver.model.BlobId;
+import io.culver.model.DataSize;
+import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -28,37 +32,38 @@ public abstract class BlobStoreContract {
     @ValueSource(ints = {0, 1, 5_000, MailboxLimits.STORED_CHUNK_OCTETS})
     void returnsWhatWasStored(int size) {
         Octets octets = random(size);
-        blobs().put(blob, 0, octets);
-        assertEquals(octets, blobs().get(blob, 0));
+        blobs().putUnencrypted(blob, 0, octets);
+        assertEquals(octets, blobs().getUnencrypted(blob, 0));
     }
 
     @Test
     void refusesChunksThatAreTooLarge() {
         Octets tooLarge = random(MailboxLimits.STORED_CHUNK_OCTETS + 1);
-        assertThrows(IllegalArgumentException.class, () -> blobs().put(blob, 0, tooLarge));
+        assertThrows(
+                IllegalArgumentException.class, () -> blobs().putUnencrypted(blob, 0, tooLarge));
         assertMissing(0);
     }
 
     @Test
     void keepsManyChunksApart() {
         for (int chunk = 0; chunk < 200; chunk++) {
-            blobs().put(blob, chunk, random(chunk));
+            blobs().putUnencrypted(blob, chunk, random(chunk));
         }
         for (int chunk = 0; chunk < 200; chunk++) {
-            assertEquals(random(chunk), blobs().get(blob, chunk));
+            assertEquals(random(chunk), blobs().getUnencrypted(blob, chunk));
         }
     }
 
     @Test
     void puttingTheSameChunkAgainChangesNothing() {
-        blobs().put(blob, 3, random(30));
-        blobs().put(blob, 3, random(30));
-        assertEquals(random(30), blobs().get(blob, 3));
+        blobs().putUnencrypted(blob, 3, random(30));
+        blobs().putUnencrypted(blob, 3, random(30));
+        assertEquals(random(30), blobs().getUnencrypted(blob, 3));
     }
 
     @Test
     void aMissingChunkIsNoSuchMessage() {
-        blobs().put(blob, 0, random(10));
+        blobs().putUnencrypted(blob, 0, random(10));
         assertMissing(1);
         assertMissing(64);
     }
@@ -68,29 +73,37 @@ public abstract class BlobStoreContract {
         List<BlobId> many = Stream.generate(() -> new BlobId(UUID.randomUUID())).limit(20).toList();
         Map<BlobId, Octets> beginnings = new HashMap<>();
         for (BlobId one : many) {
-            blobs().put(one, 0, random(beginnings.size()));
-            blobs().put(one, 1, random(100));
+            blobs().putUnencrypted(one, 0, random(beginnings.size()));
+            blobs().putUnencrypted(one, 1, random(100));
             beginnings.put(one, random(beginnings.size()));
         }
-        blobs().put(blob, 1, random(100));
+        blobs().putUnencrypted(blob, 1, random(100));
         List<BlobId> asked = Stream.concat(Stream.of(blob), many.stream()).toList();
-        assertEquals(beginnings, blobs().beginnings(asked));
-        assertEquals(Map.of(), blobs().beginnings(List.of()));
+        assertEquals(beginnings, beginningsOf(asked));
+        assertEquals(Map.of(), beginningsOf(List.of()));
+    }
+
+    private Map<BlobId, Octets> beginningsOf(List<BlobId> asked) {
+        Map<EmailId, Blob> messages = new HashMap<>();
+        asked.forEach(it ->
+                messages.put(
+                        new EmailId(messages.size() + 1L), new Blob(it, new DataSize(1 << 20))));
+        return blobs().beginnings(new AccountId(UUID.randomUUID()), messages);
     }
 
     @Test
     void deletesTheFirstChunksOnly() {
         BlobId other = new BlobId(UUID.randomUUID());
-        blobs().put(other, 0, random(5));
+        blobs().putUnencrypted(other, 0, random(5));
         for (int chunk : new int[] {0, 63, 64, 69, 70}) {
-            blobs().put(blob, chunk, random(10));
+            blobs().putUnencrypted(blob, chunk, random(10));
         }
         blobs().delete(blob, 70);
         for (int chunk : new int[] {0, 63, 64, 69}) {
             assertMissing(chunk);
         }
-        assertEquals(random(10), blobs().get(blob, 70));
-        assertEquals(random(5), blobs().get(other, 0));
+        assertEquals(random(10), blobs().getUnencrypted(blob, 70));
+        assertEquals(random(5), blobs().getUnencrypted(other, 0));
     }
 
     @Test
@@ -100,7 +113,7 @@ public abstract class BlobStoreContract {
     }
 
     private void assertMissing(int chunk) {
-        var refusal = assertThrows(MailException.class, () -> blobs().get(blob, chunk));
+        var refusal = assertThrows(MailException.class, () -> blobs().getUnencrypted(blob, chunk));
         assertEquals(MailError.NO_SUCH_MESSAGE, refusal.error());
     }
 

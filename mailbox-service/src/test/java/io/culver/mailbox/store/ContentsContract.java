@@ -139,13 +139,13 @@ public abstract class ContentsContract {
         store().blobs().deleteOctets(account, contents);
         assertEquals(Map.of(), store().blobs().beginnings(account, contents));
         Blob large = Objects.requireNonNull(contents.get(new EmailId(257)));
-        assertThrows(MailException.class, () -> store().blobs().get(large.id(), 2));
+        assertThrows(MailException.class, () -> store().blobs().getUnencrypted(large.id(), 2));
         contents.keySet()
                 .forEach(it ->
                         assertEquals(
                                 Set.of(it),
                                 reader().messages().get(account, List.of(it)).found().keySet()));
-        first.forEach((blob, chunk) -> store().blobs().put(blob, 0, chunk));
+        first.forEach((blob, chunk) -> store().blobs().putUnencrypted(blob, 0, chunk));
         assertEquals(contents.size(), first.size());
         assertEquals(first, reader().blobs().uncached().beginnings(account, contents));
     }

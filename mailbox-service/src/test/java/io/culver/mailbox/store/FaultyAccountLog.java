@@ -6,6 +6,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -75,6 +76,11 @@ public final class FaultyAccountLog implements AccountLog {
     }
 
     @Override
+    public Map<AccountId, Head> heads(List<AccountId> accounts) {
+        return AccountLog.headOfEach(this, accounts);
+    }
+
+    @Override
     public synchronized Optional<OutlinedHead> outlinedHead(AccountId account) {
         deliverSome();
         return log.outlinedHead(account);
@@ -138,6 +144,11 @@ public final class FaultyAccountLog implements AccountLog {
     @Override
     public synchronized void delete(AccountId account) {
         log.delete(account);
+    }
+
+    @Override
+    public Optional<LoadedRows> loadedRows() {
+        return Optional.empty();
     }
 
     /**

@@ -27,7 +27,7 @@ class FaultyAccountLogTest {
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void repeatingUnknownCommitsAppendsEachOnce(long seed) {
         var faulty = new FaultyAccountLog(sound, new SplittableRandom(seed), Faults.evenly(0.8));
-        faulty.create(account);
+        faulty.create(account, Head.EMPTY);
         List<CommitId> written = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             CommitId id = new CommitId(UUID.randomUUID());
@@ -43,7 +43,7 @@ class FaultyAccountLogTest {
     void abandonedCommitsAreAppendedOnceOrNever(long seed) {
         var faulty =
                 new FaultyAccountLog(sound, new SplittableRandom(seed), new Faults(0, 0, 0.2, 0.8));
-        faulty.create(account);
+        faulty.create(account, Head.EMPTY);
         for (int i = 0; i < 100; i++) {
             Head head = faulty.head(account).orElseThrow();
             CommitId id = new CommitId(UUID.randomUUID());

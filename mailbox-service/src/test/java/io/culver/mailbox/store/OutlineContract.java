@@ -25,7 +25,7 @@ public abstract class OutlineContract {
 
     @Test
     void aCommitReplacesTheOutlineOnlyIfItHasOneAndIsAppended() {
-        log().create(account);
+        log().create(account, Head.EMPTY);
         assertEquals(
                 Optional.of(new OutlinedHead(Head.EMPTY, Optional.empty())),
                 log().outlinedHead(account));
@@ -41,13 +41,13 @@ public abstract class OutlineContract {
 
     @Test
     void storesAnOutlineOnlyAtTheHeadOfAnOpenLog() {
-        log().create(account);
+        log().create(account, Head.EMPTY);
         Head first = append(Head.EMPTY, Optional.empty());
         Head second = append(first, Optional.empty());
 
         log().putOutline(account, second, ONE);
         log().putOutline(account, first, LARGEST);
-        log().freeze(account);
+        AccountLog.freeze(log(), account);
         log().putOutline(account, second, LARGEST);
 
         assertEquals(Optional.of(ONE), log().outlinedHead(account).orElseThrow().outline());
@@ -55,15 +55,15 @@ public abstract class OutlineContract {
 
     @Test
     void deletesTheOutlineWithTheLog() {
-        log().create(account);
+        log().create(account, Head.EMPTY);
         Head head = append(Head.EMPTY, Optional.of(ONE));
-        log().close(account);
+        AccountLog.close(log(), account);
         log().delete(account);
 
         log().putOutline(account, head, ONE);
 
         assertEquals(Optional.empty(), log().outlinedHead(account));
-        log().create(account);
+        log().create(account, Head.EMPTY);
         assertEquals(Optional.empty(), log().outlinedHead(account).orElseThrow().outline());
     }
 

@@ -107,7 +107,7 @@ public abstract class PastContract extends AccountContract {
         int chunks = 0;
         for (int chunk = 0; chunk < 2; chunk++) {
             try {
-                store().blobs().get(blob, chunk);
+                store().blobs().getUnencrypted(blob, chunk);
                 chunks++;
             } catch (MailException failure) {
                 assertEquals(MailError.NO_SUCH_MESSAGE, failure.error());

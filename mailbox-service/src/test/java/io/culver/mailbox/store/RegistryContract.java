@@ -57,7 +57,7 @@ public abstract class RegistryContract {
                 IntStream.range(100, 400).mapToObj(it -> row("ä " + it, 1)).toList();
         all.forEach(it -> assertTrue(registry().add(it)));
         List<Registry.Row> visited = new ArrayList<>();
-        DirectorySlice.ALL.forEach(it -> registry().forEach(it, visited::add));
+        DirectorySlice.ALL.forEach(it -> registry().forEach(it, it, visited::add));
         assertEquals(all, visited.stream().filter(it -> it.section().equals(section)).toList());
 
         visited.clear();

@@ -32,7 +32,7 @@ public abstract class RestartContract {
 
     @BeforeEach
     void create() {
-        log().create(account);
+        log().create(account, Head.EMPTY);
     }
 
     @Test
@@ -75,7 +75,7 @@ public abstract class RestartContract {
         assertFalse(log().restart(account, Head.EMPTY, only, next));
         assertEquals(Optional.of(delivered), log().head(account));
 
-        log().close(account);
+        AccountLog.close(log(), account);
         assertFalse(log().restart(account, delivered, only, next));
         assertTrue(log().head(account).orElseThrow().isClosed());
     }

@@ -106,7 +106,7 @@ public abstract class SharingRecordsContract {
         assertEquals(Optional.empty(), records().find(user, second.account()));
         List<List<AccountId>> visited = new ArrayList<>();
         DirectorySlice.ALL.forEach(
-                it -> records().forEach(it, (one, owner) -> visited.add(List.of(one, owner))));
+                it -> records().forEach(it, it, (one, owner) -> visited.add(List.of(one, owner))));
         assertEquals(1, Collections.frequency(visited, List.of(user, first.account())));
 
         visited.clear();

@@ -18,7 +18,7 @@ public abstract class UidlPagesContract {
 
     private List<UidlPages.Page> all(AccountId of) {
         List<UidlPages.Page> all = new ArrayList<>();
-        pages().forEach(of, all::add);
+        UidlPages.forEach(pages(), of, all::add);
         return all;
     }
 

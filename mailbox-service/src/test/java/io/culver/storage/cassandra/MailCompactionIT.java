@@ -40,7 +40,7 @@ class MailCompactionIT {
         CassandraConfig config = SharedCassandra.config("compaction_own");
         try (Store store = SharedCassandra.open(config);
                 CqlSession session = SharedCassandra.connect(config)) {
-            Compaction compaction = store.blobs().compaction().orElseThrow();
+            Compaction compaction = store.disk().compaction().orElseThrow();
             assertEquals(List.of(), compaction.findUntuned());
             Map.of(
                             "blob_chunk",

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.metadata.NodeStateListenerBase;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.mailbox.store.encryption.EncryptionConfig;
@@ -41,7 +42,7 @@ class SchemaMigratorIT {
                 starting.add(
                         threads.submit(() -> {
                             try (var store = SharedCassandra.open(fresh)) {
-                                store.accountLog().create(account);
+                                store.accountLog().create(account, Head.EMPTY);
                             }
                         }));
             }

@@ -37,11 +37,11 @@ final class AppendUntilKilled {
     public static void main(String[] args) {
         AccountId account = new AccountId(UUID.fromString(args[1]));
         try (var store = EmbeddedStore.open(EmbeddedConfig.in(Path.of(args[0])))) {
-            store.accountLog().create(account);
+            store.accountLog().create(account, Head.EMPTY);
             Head head = store.accountLog().head(account).orElseThrow();
             while (true) {
                 long seq = head.seq().value() + 1;
-                store.blobs().put(blobOf(account, seq), 0, chunkOf(seq));
+                store.blobs().putUnencrypted(blobOf(account, seq), 0, chunkOf(seq));
                 Commit commit = new Commit(new CommitId(UUID.randomUUID()), List.of(Octets.EMPTY));
                 var outcome = store.accountLog().append(account, head, commit);
                 head = ((AppendOutcome.Appended) outcome).head();

@@ -62,7 +62,7 @@ class DamagedLogTest {
     void writeAndKill() throws IOException {
         Path running = folder.resolve("running");
         try (Store first = EmbeddedStore.open(EmbeddedConfig.in(running))) {
-            first.accountLog().create(ACCOUNT);
+            first.accountLog().create(ACCOUNT, Head.EMPTY);
             for (int i = 1; i <= IN_TABLES; i++) {
                 append(first, i);
             }

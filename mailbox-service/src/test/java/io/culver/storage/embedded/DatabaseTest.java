@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.ingest.ChunkFormat;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
+import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
+import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -52,7 +55,7 @@ class DatabaseTest {
         try (Store store = EmbeddedStore.open(config)) {
             for (int i = 0; i < MESSAGES; i++) {
                 random.nextBytes(octets);
-                store.blobs().put(new BlobId(new UUID(i, i)), 0, Octets.copyOf(octets));
+                store.blobs().putUnencrypted(new BlobId(new UUID(i, i)), 0, Octets.copyOf(octets));
             }
             long before = (long) MESSAGES * octets.length;
             for (int i = 0; i < MESSAGES * 4 / 5; i++) {
@@ -145,7 +148,7 @@ class DatabaseTest {
     private static Path writeLargeChunk(Path directory, BlobId blob, Octets chunk)
             throws IOException {
         try (Store store = EmbeddedStore.open(EmbeddedConfig.in(directory))) {
-            store.blobs().put(blob, 0, chunk);
+            store.blobs().putUnencrypted(blob, 0, chunk);
         }
         return DataDirectory.numbered(DataDirectory.database(directory), ".*blob").getFirst();
     }
@@ -176,14 +179,17 @@ class DatabaseTest {
 
         try (Store store = EmbeddedStore.open(EmbeddedConfig.in(directory));
                 var octets = new RandomAccessFile(file.toFile(), "rw")) {
-            assertEquals(chunk, store.blobs().get(blob, 0));
+            assertEquals(chunk, store.blobs().getUnencrypted(blob, 0));
             octets.seek(50_000);
             octets.write(2);
 
             assertEquals(
                     MailError.CORRUPTION,
-                    assertThrows(MailException.class, () -> store.blobs().get(blob, 0)).error());
-            assertEquals(Map.of(), store.blobs().beginnings(List.of(blob)));
+                    assertThrows(MailException.class, () -> store.blobs().getUnencrypted(blob, 0))
+                            .error());
+            var message = Map.of(new EmailId(1), new Blob(blob, new DataSize(chunk.size())));
+            assertEquals(
+                    Map.of(), store.blobs().beginnings(new AccountId(UUID.randomUUID()), message));
         }
     }
 

@@ -93,8 +93,8 @@ class EmbeddedDurabilityTest {
                 new DirectoryEntry(new LoginName("ada"), account, new PasswordHash("$x$y"));
         Head head;
         try (var store = open()) {
-            store.accountLog().create(account);
-            store.blobs().put(blob, 2, SOME);
+            store.accountLog().create(account, Head.EMPTY);
+            store.blobs().putUnencrypted(blob, 2, SOME);
             store.snapshots().put(account, object, SOME);
             store.accounts().directory().add(entry);
             head = append(store, append(store, Head.EMPTY));
@@ -107,7 +107,7 @@ class EmbeddedDurabilityTest {
             assertEquals(head.commit(), found.commit());
             assertEquals(new ModSeq(1), found.floor());
             assertEquals(1, store.accountLog().entries(account, new ModSeq(1), 9).size());
-            assertEquals(SOME, store.blobs().get(blob, 2));
+            assertEquals(SOME, store.blobs().getUnencrypted(blob, 2));
             assertEquals(
                     SOME, store.snapshots().get(account, found.checkpoint().orElseThrow().root()));
             assertEquals(Optional.of(entry), store.accounts().directory().find(entry.login()));
@@ -129,7 +129,7 @@ class EmbeddedDurabilityTest {
             assertEquals(head.seq().value(), entries.size());
             for (long seq = 1; seq <= head.seq().value(); seq++) {
                 BlobId blob = AppendUntilKilled.blobOf(account, seq);
-                assertEquals(AppendUntilKilled.chunkOf(seq), store.blobs().get(blob, 0));
+                assertEquals(AppendUntilKilled.chunkOf(seq), store.blobs().getUnencrypted(blob, 0));
             }
         }
     }
@@ -290,7 +290,7 @@ class EmbeddedDurabilityTest {
     @ValueSource(strings = {"", "\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0"})
     void opensAStoreWhoseFormatAPowerCutLeftEmpty(String left) throws IOException {
         try (var store = open()) {
-            store.accountLog().create(account);
+            store.accountLog().create(account, Head.EMPTY);
         }
         Files.writeString(directory.resolve("FORMAT"), left);
         try (var store = open()) {
@@ -309,7 +309,7 @@ class EmbeddedDurabilityTest {
             Path backup = disk.root().resolve("backups/today");
             EmbeddedStore.open(EmbeddedConfig.in(fresh)).close();
             try (var store = EmbeddedStore.open(EmbeddedConfig.in(directory.resolve("store")))) {
-                store.accountLog().create(account);
+                store.accountLog().create(account, Head.EMPTY);
                 store.backup().writeTo(backup);
             }
 
@@ -356,7 +356,7 @@ class EmbeddedDurabilityTest {
         store.close();
         var refusal = assertThrows(MailException.class, () -> store.accountLog().head(account));
         assertEquals(MailError.UNAVAILABLE, refusal.error());
-        assertThrows(MailException.class, () -> store.accountLog().create(account));
+        assertThrows(MailException.class, () -> store.accountLog().create(account, Head.EMPTY));
     }
 
     /** Appends in a child process, kills it, and returns the last acknowledged sequence number. */

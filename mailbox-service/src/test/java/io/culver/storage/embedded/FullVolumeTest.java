@@ -70,7 +70,8 @@ class FullVolumeTest {
             eventually(() -> free() > full + 8 * MEBIBYTE && tryPut(store, count, size));
             IntStream.range(0, count)
                     .filter(it -> it % 5 != 0)
-                    .forEach(it -> assertEquals(chunk(it, size), store.blobs().get(id(it), 0)));
+                    .forEach(it ->
+                            assertEquals(chunk(it, size), store.blobs().getUnencrypted(id(it), 0)));
         }
     }
 
@@ -93,7 +94,7 @@ class FullVolumeTest {
         try (Store store = open(disk)) {
             IntStream.range(100, 719).forEach(it -> delete(store, it));
             eventually(() -> free() > 100 * MEBIBYTE && tryPut(store, 720, LARGE));
-            assertEquals(chunk(719, LARGE), store.blobs().get(id(719), 0));
+            assertEquals(chunk(719, LARGE), store.blobs().getUnencrypted(id(719), 0));
         }
     }
 
@@ -117,7 +118,7 @@ class FullVolumeTest {
             eventually(() -> tryDelete(store, 1));
             IntStream.range(2, count).forEach(it -> delete(store, it));
             eventually(() -> free() > 80 * MEBIBYTE);
-            assertEquals(chunk(0, LARGE), store.blobs().get(id(0), 0));
+            assertEquals(chunk(0, LARGE), store.blobs().getUnencrypted(id(0), 0));
         }
     }
 
@@ -125,7 +126,7 @@ class FullVolumeTest {
     void aScrubTakesStepsThatFitAndWaitsWhileABackupSharesTheFiles() throws IOException {
         Path directory = disk.resolve("store");
         try (Store store = open(directory)) {
-            FileScrub scrub = store.blobs().scrub().orElseThrow();
+            FileScrub scrub = store.disk().scrub().orElseThrow();
             Instant later = Instant.EPOCH.plus(Duration.ofDays(7));
             assertFalse(scrub.runIfDue(Instant.EPOCH));
             IntStream.range(0, 560).forEach(it -> assertTrue(tryPut(store, it, LARGE)));
@@ -141,7 +142,9 @@ class FullVolumeTest {
             assertTrue(scrub.runIfDue(later));
             assertTrue(Files.notExists(before.getLast()));
             IntStream.range(0, 559)
-                    .forEach(it -> assertEquals(chunk(it, LARGE), store.blobs().get(id(it), 0)));
+                    .forEach(it ->
+                            assertEquals(
+                                    chunk(it, LARGE), store.blobs().getUnencrypted(id(it), 0)));
         }
     }
 
@@ -177,7 +180,7 @@ class FullVolumeTest {
 
     private static boolean tryPut(Store store, int number, int size) {
         try {
-            store.blobs().put(id(number), 0, chunk(number, size));
+            store.blobs().putUnencrypted(id(number), 0, chunk(number, size));
             return true;
         } catch (MailException refusal) {
             assertEquals(

@@ -7,6 +7,7 @@ import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.mailbox.watch.NewMailNotices;
@@ -58,7 +59,7 @@ final class TenYears {
     String measure(int years) {
         AccountOwners node = node();
         for (AccountId account : List.of(FREE, HELD)) {
-            store.accountLog().create(account);
+            store.accountLog().create(account, Head.EMPTY);
             node.retention().setPeriod(account, Optional.of(MailboxServiceConfig.RETENTION));
             execute(
                     node.owner(account),

@@ -213,6 +213,7 @@ final class EventCosts {
                         accounts.grants(),
                         accounts.sharing(),
                         counted.of(Registry.class, accounts.registry())),
+                store.disk(),
                 store.backup(),
                 store.lostChanges(),
                 store.layout(),

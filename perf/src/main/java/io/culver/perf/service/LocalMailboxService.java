@@ -8,6 +8,7 @@ import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -100,7 +101,7 @@ final class LocalMailboxService implements AutoCloseable {
 
     AccountId newAccount() {
         var account = new AccountId(UUID.randomUUID());
-        store.accountLog().create(account);
+        store.accountLog().create(account, Head.EMPTY);
         var login = new LoginName(account.toString());
         store.accounts()
                 .directory()

@@ -5,12 +5,14 @@ import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -38,6 +40,11 @@ final class LogOverNetwork implements AccountLog {
             head.ifPresent(it -> disk.returned(account, it.seq()));
             return head;
         });
+    }
+
+    @Override
+    public Map<AccountId, Head> heads(List<AccountId> accounts) {
+        return AccountLog.headOfEach(this, accounts);
     }
 
     @Override
@@ -134,5 +141,10 @@ final class LogOverNetwork implements AccountLog {
     @Override
     public void delete(AccountId account) {
         link.run(() -> disk.log().delete(account));
+    }
+
+    @Override
+    public Optional<LoadedRows> loadedRows() {
+        return Optional.empty();
     }
 }

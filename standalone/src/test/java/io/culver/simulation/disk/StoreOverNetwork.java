@@ -1,17 +1,20 @@
 package io.culver.simulation.disk;
 
 import io.culver.mailbox.domain.ObjectId;
+import io.culver.mailbox.store.BlobRows;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.ThreadLinks;
+import io.culver.mailbox.store.memory.SimpleMessageStore;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,7 @@ public final class StoreOverNetwork {
                 disk.store().positions(),
                 disk.store().marks(),
                 disk.store().accounts(),
+                disk.store().disk(),
                 disk.store().backup(),
                 disk.store().lostChanges(),
                 disk.store().layout(),
@@ -63,12 +67,20 @@ public final class StoreOverNetwork {
             public void delete(AccountId account, Collection<ObjectId> ids) {
                 link.run(() -> shared.delete(account, ids));
             }
+
+            @Override
+            public Duration deletionDelay() {
+                return Duration.ZERO;
+            }
+
+            @Override
+            public void requireRoomForCopies() {}
         };
     }
 
     private static MessageStore messages(SharedStore disk, StoreLink link) {
         MessageStore shared = disk.store().messages();
-        return new MessageStore() {
+        return new SimpleMessageStore() {
             @Override
             public void put(AccountId account, EmailId id, MessageMeta meta) {
                 link.run(() -> shared.put(account, id, meta));
@@ -103,15 +115,15 @@ public final class StoreOverNetwork {
 
     private static BlobStore blobs(SharedStore disk, StoreLink link) {
         BlobStore shared = disk.store().blobs();
-        return new BlobStore() {
+        return new BlobRows() {
             @Override
-            public void put(BlobId blob, int chunk, Octets octets) {
-                link.run(() -> shared.put(blob, chunk, octets));
+            public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
+                link.run(() -> shared.putUnencrypted(blob, chunk, octets));
             }
 
             @Override
-            public Octets get(BlobId blob, int chunk) {
-                return link.call(() -> shared.get(blob, chunk));
+            public Octets getUnencrypted(BlobId blob, int chunk) {
+                return link.call(() -> shared.getUnencrypted(blob, chunk));
             }
 
             @Override

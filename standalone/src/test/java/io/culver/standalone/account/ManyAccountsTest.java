@@ -119,6 +119,7 @@ class ManyAccountsTest {
                         accounts.grants(),
                         accounts.sharing(),
                         counting(Registry.class, accounts.registry())),
+                all.disk(),
                 all.backup(),
                 all.lostChanges(),
                 all.layout(),

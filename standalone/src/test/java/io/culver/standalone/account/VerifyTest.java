@@ -3,6 +3,7 @@ package io.culver.standalone.account;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.store.NewContent;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.model.AccountId;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,7 +71,8 @@ class VerifyTest {
                     store.blobs().beginnings(account, Map.of(email, Blob.of(meta)));
             byte[] chunk = found.values().iterator().next().toArray();
             chunk[chunk.length - 1] ^= 1;
-            store.messages().put(account, email, meta, Octets.wrap(chunk));
+            store.messages()
+                    .put(account, new NewContent(email, meta, Optional.of(Octets.wrap(chunk))));
         }
         try (CulverServer _ = Commands.serve(data)) {
             verifies(

@@ -127,7 +127,7 @@ abstract class ExpungedMessageContract {
         assertFalse(indexObjects().isEmpty() || indexObjects().containsAll(filesBefore));
         assertEquals(List.of(), words(List.of("kept")).inCopy(copies(), account).missing());
         Instant nextWeek = clock.instant().plus(Duration.ofDays(7));
-        store().blobs().scrub().ifPresent(it -> assertTrue(it.runIfDue(nextWeek)));
+        store().disk().scrub().ifPresent(it -> assertTrue(it.runIfDue(nextWeek)));
         server.close();
         assertEquals(Map.of(), inRows(markers()).inFiles(data).places());
         assertEquals(List.of(), inRows(new Traces().octets("link", link("kept"))).missing());

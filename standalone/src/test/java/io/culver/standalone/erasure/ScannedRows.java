@@ -58,7 +58,8 @@ public record ScannedRows(MailboxService core) {
 
     private Stream<Registry.Row> scan() {
         List<Registry.Row> all = new ArrayList<>();
-        DirectorySlice.ALL.forEach(it -> core.accounts().store().registry().forEach(it, all::add));
+        DirectorySlice.ALL.forEach(
+                it -> core.accounts().store().registry().forEach(it, it, all::add));
         return all.stream();
     }
 

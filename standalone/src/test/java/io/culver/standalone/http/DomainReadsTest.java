@@ -236,6 +236,7 @@ class DomainReadsTest {
                 all.positions(),
                 all.marks(),
                 accounts,
+                all.disk(),
                 all.backup(),
                 all.lostChanges(),
                 all.layout(),

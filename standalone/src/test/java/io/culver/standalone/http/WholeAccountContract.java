@@ -218,7 +218,7 @@ abstract class WholeAccountContract {
         node.core()
                 .mail()
                 .store()
-                .blobs()
+                .disk()
                 .scrub()
                 .ifPresent(it -> assertTrue(it.runIfDue(clock.instant().plus(Duration.ofDays(7)))));
     }

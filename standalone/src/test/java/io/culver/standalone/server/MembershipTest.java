@@ -14,6 +14,7 @@ import io.culver.mailbox.grpc.PeerNodes;
 import io.culver.mailbox.grpc.SameStore;
 import io.culver.mailbox.grpc.SearchServiceClient;
 import io.culver.mailbox.handover.Roster;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -106,7 +107,7 @@ class MembershipTest {
 
     @BeforeEach
     void prepare() throws IOException {
-        ACCOUNTS.forEach(store.accountLog()::create);
+        ACCOUNTS.forEach(id -> store.accountLog().create(id, Head.EMPTY));
         while (names.size() < 3) {
             names.add("127.0.0.1:" + ReservedPort.next());
         }

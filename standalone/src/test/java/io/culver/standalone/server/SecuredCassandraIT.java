@@ -7,9 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
+import io.culver.model.DataSize;
+import io.culver.model.EmailId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -145,16 +149,17 @@ class SecuredCassandraIT {
                         patiently("REVOKE ALL ON TABLE fresh.account_log FROM fresh"));
 
                 assertBecomesUnavailable(() -> store.accountLog().head(account));
-                assertBecomesUnavailable(() -> store.accountLog().create(account));
+                assertBecomesUnavailable(() -> store.accountLog().create(account, Head.EMPTY));
                 lines.await("Cassandra refuses a statement", "User fresh has no SELECT permission");
                 lines.await("Cassandra refuses a statement", "User fresh has no MODIFY permission");
                 administrator.execute(patiently("REVOKE ALL ON TABLE fresh.blob_chunk FROM fresh"));
+                var large = new Blob(new BlobId(account.value()), new DataSize(1 << 20));
                 assertBecomesUnavailable(
-                        () -> store.blobs().beginnings(List.of(new BlobId(account.value()))));
+                        () -> store.blobs().beginnings(account, Map.of(new EmailId(1), large)));
                 var refusal =
                         assertThrows(
                                 MailException.class,
-                                () -> store.blobs().compaction().orElseThrow().tune("blob_chunk"));
+                                () -> store.disk().compaction().orElseThrow().tune("blob_chunk"));
                 assertTrue(
                         refusal.toString().contains("has no ALTER permission"), refusal::toString);
             }

@@ -13,6 +13,8 @@ import io.culver.accounts.store.cassandra.AccountNameTable.Claim;
 import io.culver.accounts.store.cassandra.LoginTable.Keyed;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
 import io.culver.storage.WritePermit;
 import io.culver.storage.cassandra.CasOutcome;
 import java.time.Instant;
@@ -208,11 +210,6 @@ final class CassandraAccountDirectory implements AccountDirectory {
     }
 
     @Override
-    public void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
-        forEach(slice, slice, visitor);
-    }
-
-    @Override
     public void forEach(
             DirectorySlice first, DirectorySlice last, Consumer<DirectoryEntry> visitor) {
         accounts.forEach(first, last, visitor);
@@ -221,11 +218,6 @@ final class CassandraAccountDirectory implements AccountDirectory {
     @Override
     public void forEachDeletion(Consumer<Deletion> visitor) {
         deletions.forEach(visitor);
-    }
-
-    @Override
-    public void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor) {
-        forEachDeletion(slice, slice, visitor);
     }
 
     @Override
@@ -257,7 +249,7 @@ final class CassandraAccountDirectory implements AccountDirectory {
     @Override
     public List<Deletion> findDeletions(Collection<LoginName> wanted) {
         if (!index.isComplete()) {
-            return AccountDirectory.super.findDeletions(wanted);
+            return AccountDirectory.scanDeletions(this, wanted);
         }
         return wanted.stream()
                 .flatMap(index::accounts)
@@ -266,4 +258,7 @@ final class CassandraAccountDirectory implements AccountDirectory {
                 .filter(it -> !Collections.disjoint(it.entry().names(), wanted))
                 .toList();
     }
+
+    @Override
+    public void requireRoom(LoginName login, Map<QuotaResource, QuotaSetting> quota) {}
 }

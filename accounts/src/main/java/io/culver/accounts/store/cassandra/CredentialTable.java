@@ -89,4 +89,9 @@ final class CredentialTable implements CredentialStore {
                         delete.bind().setUuid("account", account.value()).setString("id", id))
                 .isApplied();
     }
+
+    @Override
+    public void deleteAll(AccountId account) {
+        CredentialStore.deleteEach(this, account);
+    }
 }

@@ -191,11 +191,6 @@ final class RegistryTable implements Registry {
     }
 
     @Override
-    public void forEach(DirectorySlice slice, Consumer<Row> visitor) {
-        forEach(slice, slice, visitor);
-    }
-
-    @Override
     public void forEach(DirectorySlice first, DirectorySlice last, Consumer<Row> visitor) {
         TokenRanges.select(first.index(), last.index(), DirectorySlice.BITS, scanRange, scan)
                 .ifPresent(it ->

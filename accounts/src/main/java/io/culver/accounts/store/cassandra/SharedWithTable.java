@@ -137,11 +137,6 @@ final class SharedWithTable implements SharingRecords {
     }
 
     @Override
-    public void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor) {
-        forEach(slice, slice, visitor);
-    }
-
-    @Override
     public void forEach(
             DirectorySlice first, DirectorySlice last, BiConsumer<AccountId, AccountId> visitor) {
         TokenRanges.select(first.index(), last.index(), DirectorySlice.BITS, scanRange, scan)

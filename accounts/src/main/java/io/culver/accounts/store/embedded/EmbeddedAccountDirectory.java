@@ -7,6 +7,8 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
 import io.culver.storage.embedded.Batch;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
@@ -17,8 +19,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -69,6 +73,11 @@ final class EmbeddedAccountDirectory implements AccountDirectory {
     @Override
     public Optional<DirectoryEntry> find(LoginName name) {
         return row(name).map(Keyed::entry);
+    }
+
+    @Override
+    public Optional<DirectoryEntry> findQuickly(LoginName name) {
+        return find(name);
     }
 
     private Optional<Keyed> row(LoginName name) {
@@ -261,7 +270,12 @@ final class EmbeddedAccountDirectory implements AccountDirectory {
     }
 
     @Override
-    public void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
+    public void forEach(
+            DirectorySlice first, DirectorySlice last, Consumer<DirectoryEntry> visitor) {
+        first.upTo(last).forEach(it -> forEach(it, visitor));
+    }
+
+    private void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
         int octet = firstOctet(slice);
         if (octet < 0xFF) {
             forEach(new byte[] {(byte) octet}, new byte[] {(byte) (octet + 1)}, visitor);
@@ -293,7 +307,12 @@ final class EmbeddedAccountDirectory implements AccountDirectory {
     }
 
     @Override
-    public void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor) {
+    public void forEachDeletion(
+            DirectorySlice first, DirectorySlice last, Consumer<Deletion> visitor) {
+        first.upTo(last).forEach(it -> forEachDeletion(it, visitor));
+    }
+
+    private void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor) {
         int octet = firstOctet(slice);
         if (octet <= 0xFF) {
             byte[] end = octet == 0xFF ? END_OF_DELETIONS : new byte[] {END[0], (byte) (octet + 1)};
@@ -370,7 +389,15 @@ final class EmbeddedAccountDirectory implements AccountDirectory {
     }
 
     @Override
+    public List<Deletion> findDeletions(Collection<LoginName> names) {
+        return AccountDirectory.scanDeletions(this, names);
+    }
+
+    @Override
     public void putDeletion(Deletion deletion) {
         database.write(batch -> put(batch, deletion));
     }
+
+    @Override
+    public void requireRoom(LoginName login, Map<QuotaResource, QuotaSetting> quota) {}
 }

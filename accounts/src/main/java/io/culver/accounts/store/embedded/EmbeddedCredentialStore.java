@@ -69,6 +69,11 @@ final class EmbeddedCredentialStore implements CredentialStore {
                 });
     }
 
+    @Override
+    public void deleteAll(AccountId account) {
+        CredentialStore.deleteEach(this, account);
+    }
+
     private boolean write(byte[] key, Octets value) {
         database.write(batch -> batch.put(ColumnFamily.DEFAULT, key, value.toArray()));
         return true;

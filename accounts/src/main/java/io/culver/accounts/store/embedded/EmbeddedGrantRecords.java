@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -102,6 +103,11 @@ final class EmbeddedGrantRecords implements GrantRecords {
             delete(page.stream().filter(it -> it.time().isBefore(before)).toList());
             from = page.isEmpty() ? from : next(key(page.getLast()));
         } while (page.size() == PAGE);
+    }
+
+    @Override
+    public Optional<GrantKey> findKey(UUID id) {
+        return keys().stream().filter(it -> it.id().equals(id)).findAny();
     }
 
     private void delete(List<SessionEnd> ends) {

@@ -11,6 +11,8 @@ import io.culver.storage.embedded.RowKeys;
 import io.culver.storage.embedded.SmallTable;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -32,6 +34,11 @@ final class EmbeddedLoginHistories implements LoginHistories {
     @Override
     public Optional<StoredLogins> find(AccountId account) {
         return database.get(ColumnFamily.DEFAULT, key(account)).map(EmbeddedLoginHistories::decode);
+    }
+
+    @Override
+    public Optional<StoredLogins> findQuickly(AccountId account) {
+        return find(account);
     }
 
     @Override
@@ -57,6 +64,11 @@ final class EmbeddedLoginHistories implements LoginHistories {
     @Override
     public void delete(AccountId account) {
         database.write(batch -> batch.delete(ColumnFamily.DEFAULT, key(account)));
+    }
+
+    @Override
+    public Map<AccountId, Instant> lastOf(List<AccountId> accounts) {
+        return LoginHistories.lastOfEach(this, accounts);
     }
 
     private static StoredLogins decode(byte[] stored) {

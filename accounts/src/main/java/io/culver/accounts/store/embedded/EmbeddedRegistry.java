@@ -83,8 +83,8 @@ final class EmbeddedRegistry implements Registry {
     }
 
     @Override
-    public void forEach(DirectorySlice slice, Consumer<Row> visitor) {
-        if (slice.index() == 0) {
+    public void forEach(DirectorySlice first, DirectorySlice last, Consumer<Row> visitor) {
+        if (first.index() == 0) {
             SmallTable.REGISTRY.forEach(
                     database,
                     (key, value) -> {

@@ -77,8 +77,9 @@ final class EmbeddedSharingRecords implements SharingRecords {
     }
 
     @Override
-    public void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor) {
-        if (slice.index() == 0) {
+    public void forEach(
+            DirectorySlice first, DirectorySlice last, BiConsumer<AccountId, AccountId> visitor) {
+        if (first.index() == 0) {
             SmallTable.SHARED_WITH.forEach(
                     database,
                     (key, _) ->

@@ -6,8 +6,11 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
 import io.culver.storage.WritePermit;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -59,6 +62,11 @@ final class MemoryAccountDirectory implements AccountDirectory {
     }
 
     @Override
+    public Optional<DirectoryEntry> findQuickly(LoginName name) {
+        return find(name);
+    }
+
+    @Override
     public Outcome replace(DirectoryEntry entry, DirectoryEntry next) {
         WritePermit.use();
         return locked(() -> {
@@ -107,7 +115,12 @@ final class MemoryAccountDirectory implements AccountDirectory {
     }
 
     @Override
-    public void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
+    public void forEach(
+            DirectorySlice first, DirectorySlice last, Consumer<DirectoryEntry> visitor) {
+        first.upTo(last).forEach(it -> forEach(it, visitor));
+    }
+
+    private void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
         locked(() ->
                         entries.values().stream()
                                 .filter(it -> slice.contains(it.account()))
@@ -122,7 +135,12 @@ final class MemoryAccountDirectory implements AccountDirectory {
     }
 
     @Override
-    public void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor) {
+    public void forEachDeletion(
+            DirectorySlice first, DirectorySlice last, Consumer<Deletion> visitor) {
+        first.upTo(last).forEach(it -> forEachDeletion(it, visitor));
+    }
+
+    private void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor) {
         forEachDeletion(it -> {
             if (slice.contains(it.entry().account())) {
                 visitor.accept(it);
@@ -142,10 +160,18 @@ final class MemoryAccountDirectory implements AccountDirectory {
     }
 
     @Override
+    public List<Deletion> findDeletions(Collection<LoginName> names) {
+        return AccountDirectory.scanDeletions(this, names);
+    }
+
+    @Override
     public void putDeletion(Deletion deletion) {
         WritePermit.use();
         var _ =
                 locked(() ->
                         Optional.ofNullable(deletions.put(deletion.entry().account(), deletion)));
     }
+
+    @Override
+    public void requireRoom(LoginName login, Map<QuotaResource, QuotaSetting> quota) {}
 }

@@ -38,6 +38,11 @@ final class MemoryCredentialStore implements CredentialStore {
         return of(account).remove(id) != null;
     }
 
+    @Override
+    public void deleteAll(AccountId account) {
+        CredentialStore.deleteEach(this, account);
+    }
+
     private SortedMap<String, StoredCredential> of(AccountId account) {
         return credentials.computeIfAbsent(account, _ -> new TreeMap<>());
     }

@@ -8,6 +8,7 @@ import io.culver.storage.WritePermit;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,5 +50,10 @@ final class MemoryGrantRecords implements GrantRecords {
     public void deleteSessionEnds(Instant before) {
         WritePermit.use();
         ends.removeIf(it -> it.time().isBefore(before));
+    }
+
+    @Override
+    public Optional<GrantKey> findKey(UUID id) {
+        return keys().stream().filter(it -> it.id().equals(id)).findAny();
     }
 }

@@ -4,7 +4,9 @@ import io.culver.accounts.store.LoginHistories;
 import io.culver.accounts.store.StoredLogins;
 import io.culver.model.AccountId;
 import io.culver.storage.WritePermit;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,6 +18,11 @@ final class MemoryLoginHistories implements LoginHistories {
     @Override
     public synchronized Optional<StoredLogins> find(AccountId account) {
         return Optional.ofNullable(histories.get(account));
+    }
+
+    @Override
+    public Optional<StoredLogins> findQuickly(AccountId account) {
+        return find(account);
     }
 
     @Override
@@ -33,5 +40,10 @@ final class MemoryLoginHistories implements LoginHistories {
     public synchronized void delete(AccountId account) {
         WritePermit.use();
         histories.remove(account);
+    }
+
+    @Override
+    public Map<AccountId, Instant> lastOf(List<AccountId> accounts) {
+        return LoginHistories.lastOfEach(this, accounts);
     }
 }

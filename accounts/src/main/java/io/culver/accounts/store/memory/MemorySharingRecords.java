@@ -7,6 +7,7 @@ import io.culver.storage.WritePermit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
@@ -41,13 +42,21 @@ final class MemorySharingRecords implements SharingRecords {
     }
 
     @Override
-    public void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor) {
-        if (slice.index() == 0) {
+    public void forEach(
+            DirectorySlice first, DirectorySlice last, BiConsumer<AccountId, AccountId> visitor) {
+        if (first.index() == 0) {
             for (AccountId user : users()) {
                 owners(List.of(user), Integer.MAX_VALUE)
                         .forEach(it -> visitor.accept(user, it.account()));
             }
         }
+    }
+
+    @Override
+    public Optional<Owner> find(AccountId user, AccountId owner) {
+        return owners(List.of(user), Integer.MAX_VALUE).stream()
+                .filter(it -> it.account().equals(owner))
+                .findAny();
     }
 
     private synchronized List<AccountId> users() {

@@ -79,7 +79,7 @@ public record ClusterTopic(
                 () -> LastBackup.of(core.accounts().store().registry()).map(LastBackup::begun),
                 core.mail()
                         .store()
-                        .blobs()
+                        .disk()
                         .compaction()
                         .map(it -> new UntunedTables(it, core.node().meters())),
                 healthOf(

@@ -79,6 +79,7 @@ public final class AccountTotals {
         var twinNames = new LongAdder();
         directory.forEach(
                 slice,
+                slice,
                 entry -> {
                     pause.run();
                     accounts.increment();

@@ -16,7 +16,7 @@ public record TwinNames(AccountDirectory directory) {
 
     public List<LoginName> in(DirectorySlice slice) {
         List<LoginName> names = new ArrayList<>();
-        directory.forEach(slice, entry -> names.addAll(of(entry)));
+        directory.forEach(slice, slice, entry -> names.addAll(of(entry)));
         return names;
     }
 }

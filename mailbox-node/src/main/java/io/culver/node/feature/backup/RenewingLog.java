@@ -8,6 +8,7 @@ import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
@@ -111,5 +112,10 @@ final class RenewingLog implements AccountLog {
     @Override
     public void delete(AccountId account) {
         logs.delete(renewed(account));
+    }
+
+    @Override
+    public Optional<LoadedRows> loadedRows() {
+        return logs.loadedRows();
     }
 }

@@ -11,6 +11,7 @@ import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.Store;
@@ -140,7 +141,7 @@ public final class RestoredStore {
     private void keepDeleted(Deletion deletion) {
         AccountId account = deletion.entry().account();
         if (!isNamed(deletion.entry()) && store.accountLog().head(account).isPresent()) {
-            store.accountLog().close(account);
+            AccountLog.close(store.accountLog(), account);
             rows.record(deletion);
         }
     }
@@ -153,7 +154,7 @@ public final class RestoredStore {
             return;
         }
         if (deletions.begun().contains(entry.account())) {
-            store.accountLog().close(entry.account());
+            AccountLog.close(store.accountLog(), entry.account());
             if (isNamed(entry)) {
                 var _ = accounts.directory().delete(entry.login(), deletion.time());
             }
@@ -197,7 +198,7 @@ public final class RestoredStore {
                                         .orElse(begun))
                         .repair(account, head);
         store.accountLog().setStatus(account, Head.Status.MOVING, Head.Status.OPEN);
-        store.accountLog().open(account); // if its deletion had just begun
+        AccountLog.open(store.accountLog(), account); // if its deletion had just begun
         var meters = new SimpleMeterRegistry();
         try (AccountOwners owners = Renewals.owners(store, threads, clock, random)) {
             new VerifyAccount(owners, store, new DamagedContents(meters))

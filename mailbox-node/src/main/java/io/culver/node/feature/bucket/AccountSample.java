@@ -35,7 +35,8 @@ record AccountSample(List<AccountId> accounts, long total) {
                         accounts.add(it.account());
                     }
                 };
-        directory.forEach(DirectorySlice.ALL.getFirst(), add);
+        DirectorySlice first = DirectorySlice.ALL.getFirst();
+        directory.forEach(first, first, add);
         if (read.get() < LARGE_SLICE) {
             accounts.clear();
             read.set(0);
@@ -44,7 +45,8 @@ record AccountSample(List<AccountId> accounts, long total) {
         }
         int slices = 1;
         while (read.get() < ObjectLimits.STATUS_ACCOUNTS && slices < DirectorySlice.COUNT) {
-            directory.forEach(new DirectorySlice(slices++), add);
+            DirectorySlice next = new DirectorySlice(slices++);
+            directory.forEach(next, next, add);
         }
         return new AccountSample(accounts, read.get() * DirectorySlice.COUNT / slices);
     }

@@ -94,7 +94,7 @@ public final class ObjectCommands {
                     }
                     new CommandRetries(environment, tally).run(each(accounts), moves, begun);
                     if (accounts.isEmpty() && tally.count(Tally.Kind.FREED) > 0) {
-                        environment.store().blobs().freeDisk();
+                        environment.store().disk().freeing().run();
                     }
                 });
     }

@@ -74,7 +74,7 @@ public final class RestoreWalk implements WalkListener {
 
     private void undelete(DirectorySlice slice) {
         List<Deletion> found = new ArrayList<>();
-        on.directory().forEachDeletion(slice, found::add);
+        on.directory().forEachDeletion(slice, slice, found::add);
         found.removeIf(it -> it.isErased() || !it.time().isAfter(at));
         for (List<Deletion> some :
                 found.stream().gather(Gatherers.windowFixed(SiteLimits.PER_CALL)).toList()) {

@@ -123,6 +123,7 @@ public final class TrailRows {
         List<AccountId> withEarlier = new ArrayList<>();
         registry.forEach(
                 slice,
+                slice,
                 row -> {
                     if (TrailSections.DAYS.has(row.section()) && isOldName(row.name())) {
                         oldDays.add(row);

@@ -145,7 +145,7 @@ public final class ChunkedFiles implements StoredFiles {
                                 ? new byte[0]
                                 : cipher.open(
                                         chunk,
-                                        blobs.get(FileCipher.blob(cipher.name()), chunk)
+                                        blobs.getUnencrypted(FileCipher.blob(cipher.name()), chunk)
                                                 .toArray()));
     }
 
@@ -199,7 +199,7 @@ public final class ChunkedFiles implements StoredFiles {
                 if (chunk.available() == 0 && next < chunks) {
                     chunk =
                             new ByteArrayInputStream(
-                                    cipher.open(next, blobs.get(blob, next).toArray()));
+                                    cipher.open(next, blobs.getUnencrypted(blob, next).toArray()));
                     next++;
                 }
                 return chunk;
@@ -329,7 +329,7 @@ public final class ChunkedFiles implements StoredFiles {
                 record(chunks + FileLimits.RESERVED_CHUNKS, Optional.empty());
             }
             byte[] sealed = cipher.seal(chunks, Arrays.copyOf(chunk.array(), chunk.position()));
-            blobs.put(FileCipher.blob(cipher.name()), chunks++, Octets.wrap(sealed));
+            blobs.putUnencrypted(FileCipher.blob(cipher.name()), chunks++, Octets.wrap(sealed));
             chunk.clear();
         }
 

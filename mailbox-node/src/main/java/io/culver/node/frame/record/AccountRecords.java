@@ -28,7 +28,7 @@ public record AccountRecords(Store store, AccountStore accounts) {
     public AccountRecord read(DirectoryEntry entry) {
         AccountId account = entry.account();
         List<UidlPages.Page> pages = new ArrayList<>();
-        store.uidls().forEach(account, pages::add);
+        UidlPages.forEach(store.uidls(), account, pages::add);
         return new AccountRecord(
                 entry,
                 Optional.empty(),

@@ -55,6 +55,7 @@ final class DirectoryOrder {
         NavigableMap<String, Listed> all = new TreeMap<>();
         directory.forEach(
                 slice,
+                slice,
                 it -> {
                     String key = prefix + it.account();
                     all.put(

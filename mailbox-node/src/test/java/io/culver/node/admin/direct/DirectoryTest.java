@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.mailbox.grpc.RunningService;
+import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -342,7 +343,7 @@ class DirectoryTest {
         ByteString frozen = running.addByCall("eve@example.org", "password");
         ByteString deleted = running.addByCall("fred@example.org", "password");
         ByteString unknown = IdCodec.encode(new AccountId(new UUID(1, 2)));
-        running.store.accountLog().freeze(IdCodec.accountId(frozen));
+        AccountLog.freeze(running.store.accountLog(), IdCodec.accountId(frozen));
         delete("fred@example.org");
 
         var request = AccountIdsRequest.newBuilder().addAllAmong(List.of(unknown, deleted, frozen));

@@ -89,9 +89,9 @@ class VerifyAccountTest {
     @Test
     void findsOctetsThatAreDamagedOrMissing() throws IOException {
         BlobId small = meta(2).blob();
-        byte[] chunk = running.store.blobs().get(small, 0).toArray();
+        byte[] chunk = running.store.blobs().getUnencrypted(small, 0).toArray();
         chunk[chunk.length - 1] ^= 1;
-        running.store.blobs().put(small, 0, Octets.wrap(chunk));
+        running.store.blobs().putUnencrypted(small, 0, Octets.wrap(chunk));
         running.store.blobs().delete(meta(3).blob(), 2);
 
         assertEquals(List.of(), differences(verify(false)));

@@ -129,5 +129,8 @@ final class RecordedAccount {
         public Duration deletionDelay() {
             return delay;
         }
+
+        @Override
+        public void requireRoomForCopies() {}
     }
 }

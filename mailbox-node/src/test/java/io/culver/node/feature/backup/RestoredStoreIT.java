@@ -104,7 +104,7 @@ class RestoredStoreIT {
 
     @BeforeEach
     void addAccount() {
-        store.accountLog().create(account);
+        store.accountLog().create(account, Head.EMPTY);
         try (AccountOwners node = node()) {
             node.owner(account)
                     .execute(
@@ -228,7 +228,7 @@ class RestoredStoreIT {
         Head newest = head();
         target.rows()
                 .putHead(account, newest.seq(), before.with(newest.checkpoint(), newest.floor()));
-        store.accountLog().close(account);
+        AccountLog.close(store.accountLog(), account);
         assertTrue(directory.delete(entry.login(), Instant.EPOCH));
         var matter = new Matter("0123456789abcdef", new MatterName("order-17"), Instant.now());
         new HoldStore(store.accounts().registry(), store.marks(), Clock.systemUTC())

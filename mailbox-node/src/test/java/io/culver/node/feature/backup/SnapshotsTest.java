@@ -191,6 +191,7 @@ class SnapshotsTest {
                         it.positions(),
                         it.marks(),
                         it.accounts(),
+                        it.disk(),
                         it.backup(),
                         it.lostChanges(),
                         it.layout(),

@@ -79,9 +79,9 @@ class MoverTest extends MovingNode {
         Blob blob = blob(expunged);
         mail.living.remove(expunged);
         pass(20);
-        assertTrue(store.blobs().get(blob.id(), 0).size() > 100);
+        assertTrue(store.blobs().getUnencrypted(blob.id(), 0).size() > 100);
         pass(20);
-        assertThrows(MailException.class, () -> store.blobs().get(blob.id(), 0));
+        assertThrows(MailException.class, () -> store.blobs().getUnencrypted(blob.id(), 0));
         assertEquals(
                 blob.size().octets(),
                 ModelMail.read(new ObjectReaders(node).store().blobs(), expunged, blob).size());

@@ -8,6 +8,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.DataSize;
@@ -77,7 +78,7 @@ abstract class MovingNode {
 
     @BeforeEach
     void createAccount() {
-        store.accountLog().create(ACCOUNT);
+        store.accountLog().create(ACCOUNT, Head.EMPTY);
     }
 
     @CanIgnoreReturnValue

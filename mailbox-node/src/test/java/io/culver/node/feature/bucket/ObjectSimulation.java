@@ -365,6 +365,7 @@ final class ObjectSimulation {
                             it.positions(),
                             it.marks(),
                             it.accounts(),
+                            it.disk(),
                             it.backup(),
                             it.lostChanges(),
                             it.layout(),

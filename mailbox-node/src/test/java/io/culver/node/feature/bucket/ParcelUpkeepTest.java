@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.IndexFiles;
+import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.ParcelRows;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
@@ -43,11 +44,11 @@ class ParcelUpkeepTest extends MovingNode {
     @Test
     void damagedMailStaysAndIsReported() {
         EmailId damaged = add(255, 100).get(7);
-        store.blobs().put(blob(damaged).id(), 0, Octets.wrap(new byte[50]));
+        store.blobs().putUnencrypted(blob(damaged).id(), 0, Octets.wrap(new byte[50]));
         assertTrue(pass(9) > 0);
         assertEquals(254, moved());
         assertEquals(Set.of(damaged), mail.damaged);
-        assertEquals(50, store.blobs().get(blob(damaged).id(), 0).size());
+        assertEquals(50, store.blobs().getUnencrypted(blob(damaged).id(), 0).size());
     }
 
     @Test
@@ -118,7 +119,7 @@ class ParcelUpkeepTest extends MovingNode {
         pass(9);
         String foreign = ObjectName.prefix(ACCOUNT) + "notes.txt";
         first.place(Map.of(foreign, Octets.EMPTY));
-        store.accountLog().close(ACCOUNT);
+        AccountLog.close(store.accountLog(), ACCOUNT);
         store.accountLog().delete(ACCOUNT);
         for (int left : List.of(2, 2, 2, 1)) {
             clock.advance(DAY.multipliedBy(14));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -56,7 +57,7 @@ final class SimulatedWorld {
         buckets.forEach(it ->
                 it.onDeletion(
                         name -> assertFalse(named().contains(name), "a named object is deleted")));
-        store.accountLog().create(ACCOUNT);
+        store.accountLog().create(ACCOUNT, Head.EMPTY);
     }
 
     ParcelRecords records() {
@@ -84,7 +85,7 @@ final class SimulatedWorld {
 
     private static Optional<Octets> chunk(Store from, Blob blob, int index) {
         try {
-            return Optional.of(from.blobs().get(blob.id(), index));
+            return Optional.of(from.blobs().getUnencrypted(blob.id(), index));
         } catch (MailException _) {
             return Optional.empty();
         }
@@ -153,7 +154,7 @@ final class SimulatedWorld {
         private final Optional<Installation> before = records().installation();
 
         Snapshot() {
-            copy.accountLog().create(ACCOUNT);
+            copy.accountLog().create(ACCOUNT, Head.EMPTY);
             List<EmailId> emails =
                     Stream.concat(mail.living.keySet().stream(), mail.expunged.keySet().stream())
                             .toList();
@@ -168,7 +169,9 @@ final class SimulatedWorld {
                         for (int i = 0; i < meta.blob().chunks(); i++) {
                             int index = i;
                             chunk(store, meta.blob(), i)
-                                    .ifPresent(it -> copy.blobs().put(meta.blob().id(), index, it));
+                                    .ifPresent(it ->
+                                            copy.blobs()
+                                                    .putUnencrypted(meta.blob().id(), index, it));
                         }
                     });
         }

@@ -52,7 +52,8 @@ class UndeliveredMailTest {
         clock.advance(Duration.ofDays(2));
         mail.sweep(UndeliveredMail.sliceOf(ACCOUNT));
         List<String> left = new ArrayList<>();
-        DirectorySlice.ALL.forEach(slice -> registry.forEach(slice, it -> left.add(it.section())));
+        DirectorySlice.ALL.forEach(
+                slice -> registry.forEach(slice, slice, it -> left.add(it.section())));
         assertEquals(List.of(), left);
     }
 

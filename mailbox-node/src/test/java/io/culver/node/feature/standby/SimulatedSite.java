@@ -24,6 +24,7 @@ import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StandbyWork;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
@@ -281,7 +282,7 @@ final class SimulatedSite implements AutoCloseable {
     }
 
     void add(AccountId account, String name) {
-        node.store().accountLog().create(account);
+        node.store().accountLog().create(account, Head.EMPTY);
         execute(account, new Request.CreateMailbox(MailboxName.INBOX, Optional.empty()));
         execute(account, new Request.CreateMailbox(new MailboxName("Archive"), Optional.empty()));
         assertTrue(

@@ -192,17 +192,17 @@ class StandbyRulesTest {
         primary.deliver(ADA, "second");
         primary.deliver(ADA, "third");
         BlobId blob = ContentBlob.of(ADA, new EmailId(2));
-        Octets right = primary.raw.blobs().get(blob, 0);
+        Octets right = primary.raw.blobs().getUnencrypted(blob, 0);
         primary.raw
                 .blobs()
-                .put(
+                .putUnencrypted(
                         blob,
                         0,
                         ChunkFormat.encode(
                                 blob, 0, "forged".getBytes(StandardCharsets.US_ASCII), 6));
         assertOnlyAdaIsLeftOut("lacks 1 messages");
         assertEquals("third", standby.text(ADA, new EmailId(3)));
-        primary.raw.blobs().put(blob, 0, right);
+        primary.raw.blobs().putUnencrypted(blob, 0, right);
         standby.pass();
         assertEquals(List.of(), leftOut());
         assertEquals(List.of("first", "second", "third"), texts(ADA));

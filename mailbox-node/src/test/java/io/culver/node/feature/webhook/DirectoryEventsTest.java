@@ -116,6 +116,7 @@ class DirectoryEventsTest {
                 store.positions(),
                 store.marks(),
                 store.accounts(),
+                store.disk(),
                 store.backup(),
                 lost,
                 store.layout(),

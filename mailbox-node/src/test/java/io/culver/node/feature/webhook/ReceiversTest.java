@@ -206,6 +206,7 @@ class ReceiversTest {
                         accounts.grants(),
                         accounts.sharing(),
                         counted.of(Registry.class, accounts.registry())),
+                store.disk(),
                 store.backup(),
                 store.lostChanges(),
                 store.layout(),

@@ -68,7 +68,7 @@ class TrailRowsTest {
         List<Registry.Row> all = new ArrayList<>();
         for (DirectorySlice slice : DirectorySlice.ALL) {
             rows.dropOld(slice, () -> {});
-            registry.forEach(slice, all::add);
+            registry.forEach(slice, slice, all::add);
         }
         return all;
     }

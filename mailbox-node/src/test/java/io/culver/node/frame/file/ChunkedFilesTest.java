@@ -58,10 +58,10 @@ class ChunkedFilesTest {
         BlobId blob = FileCipher.blob(row.name());
 
         assertFalse((row.name() + text(row.value())).contains(file.value()));
-        assertFalse(text(store.blobs().get(blob, 0)).contains("password"));
+        assertFalse(text(store.blobs().getUnencrypted(blob, 0)).contains("password"));
 
         store.blobs().delete(blob, 1);
-        store.blobs().put(blob, 0, Octets.wrap(new byte[24]));
+        store.blobs().putUnencrypted(blob, 0, Octets.wrap(new byte[24]));
         assertEquals(
                 MailError.CORRUPTION,
                 assertThrows(MailException.class, files.open(file)::read).error());
@@ -88,7 +88,7 @@ class ChunkedFilesTest {
         rows.forEach(it ->
                 assertThrows(
                         MailException.class,
-                        () -> store.blobs().get(FileCipher.blob(it.name()), 0)));
+                        () -> store.blobs().getUnencrypted(FileCipher.blob(it.name()), 0)));
     }
 
     @Test

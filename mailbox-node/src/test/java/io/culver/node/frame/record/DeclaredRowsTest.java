@@ -52,7 +52,7 @@ class DeclaredRowsTest {
 
     private Set<Registry.Row> all() {
         Set<Registry.Row> all = new HashSet<>();
-        DirectorySlice.ALL.forEach(slice -> registry.forEach(slice, all::add));
+        DirectorySlice.ALL.forEach(slice -> registry.forEach(slice, slice, all::add));
         return all;
     }
 

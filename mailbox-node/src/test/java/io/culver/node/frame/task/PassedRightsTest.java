@@ -111,7 +111,7 @@ class PassedRightsTest extends TaskFixture {
     /** The sections of administrators, receivers and journals in which a row has this text. */
     private Set<String> sectionsWith(String text) {
         List<Registry.Row> rows = new ArrayList<>();
-        DirectorySlice.ALL.forEach(it -> store.accounts().registry().forEach(it, rows::add));
+        DirectorySlice.ALL.forEach(it -> store.accounts().registry().forEach(it, it, rows::add));
         return rows.stream()
                 .filter(it ->
                         (it.section()

@@ -154,6 +154,7 @@ class RestoredHoldsTest extends ExpiredMailFixture {
                         store.positions(),
                         store.marks(),
                         store.accounts(),
+                        store.disk(),
                         store.backup(),
                         lost,
                         store.layout(),

@@ -177,9 +177,9 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
         hold(home);
         store.messages().delete(ada, gone);
         BlobId blob = ContentBlob.of(ada, cut);
-        Octets first = store.blobs().get(blob, 0);
+        Octets first = store.blobs().getUnencrypted(blob, 0);
         store.blobs().delete(blob, 3);
-        store.blobs().put(blob, 0, first);
+        store.blobs().putUnencrypted(blob, 0, first);
         TaskNode target = elsewhere();
 
         assertEquals(1, unpack(target, OPERATOR, pack(OPERATOR), false));

@@ -6,7 +6,6 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.model.BlobId;
 import io.culver.model.Octets;
-import io.culver.storage.Compaction;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
 import java.util.Collection;
@@ -91,9 +90,5 @@ final class BlobChunkTable {
                 .setInt("part", part)
                 .setInt("chunk", chunk)
                 .setIdempotent(true);
-    }
-
-    Compaction compaction() {
-        return client.compaction();
     }
 }

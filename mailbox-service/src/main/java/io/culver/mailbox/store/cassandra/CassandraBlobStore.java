@@ -1,6 +1,7 @@
 package io.culver.mailbox.store.cassandra;
 
 import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.store.BlobRows;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.CallSizes;
 import io.culver.model.AccountId;
@@ -10,18 +11,18 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.storage.Compaction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** The octets of messages in Cassandra. A chunk is on a quorum when {@link #put} returns. */
-final class CassandraBlobStore implements BlobStore {
+/**
+ * The octets of messages in Cassandra. A chunk is on a quorum when {@link #putUnencrypted} returns.
+ */
+final class CassandraBlobStore extends BlobRows {
     /** Largest message that is stored beside its meta: 256 of them share a partition. */
     private static final int SMALL_OCTETS = 16 * 1024;
 
@@ -44,7 +45,7 @@ final class CassandraBlobStore implements BlobStore {
     }
 
     @Override
-    public void put(BlobId blob, int chunk, Octets octets) {
+    public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
         CallSizes.checkChunk(octets);
         table.insert(blob, chunk, octets);
         recent.add(new Key(blob, chunk), octets);
@@ -61,22 +62,12 @@ final class CassandraBlobStore implements BlobStore {
     }
 
     @Override
-    public Octets get(BlobId blob, int chunk) {
+    public Octets getUnencrypted(BlobId blob, int chunk) {
         return recent.get(new Key(blob, chunk))
                 .or(() -> table.select(blob, chunk))
                 .orElseThrow(() ->
                         new MailException(
                                 MailError.NO_SUCH_MESSAGE, "The message no longer exists"));
-    }
-
-    @Override
-    public Map<BlobId, Octets> beginnings(Collection<BlobId> blobs) {
-        Map<BlobId, Octets> found = recent(blobs);
-        Map<BlobId, Octets> read =
-                table.selectFirst(blobs.stream().filter(it -> !found.containsKey(it)).toList());
-        found.putAll(read);
-        keep(read);
-        return found;
     }
 
     private Map<BlobId, Octets> recent(Collection<BlobId> blobs) {
@@ -154,10 +145,5 @@ final class CassandraBlobStore implements BlobStore {
     @Override
     public void deleteBesideMetas(AccountId account, Collection<EmailId> messages) {
         metas.deleteOctets(account, metas.withOctets(account, messages));
-    }
-
-    @Override
-    public Optional<Compaction> compaction() {
-        return Optional.of(table.compaction());
     }
 }

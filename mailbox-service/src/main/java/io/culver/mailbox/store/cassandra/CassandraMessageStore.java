@@ -16,6 +16,7 @@ import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
+import io.culver.model.MetaPart;
 import io.culver.model.Octets;
 import io.culver.storage.cassandra.CqlClient;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -105,11 +107,6 @@ final class CassandraMessageStore implements MessageStore {
     }
 
     @Override
-    public void put(AccountId account, EmailId id, MessageMeta meta, Octets chunk) {
-        put(account, new NewContent(id, meta, Optional.of(chunk)));
-    }
-
-    @Override
     public void put(AccountId account, NewContent content) {
         Insertion insertion = insertion(account, content);
         client.row(CqlClient.together(insertion.statements));
@@ -144,6 +141,11 @@ final class CassandraMessageStore implements MessageStore {
                 batch -> rows(account, batch),
                 batch ->
                         cipher.decrypt(Place.Kind.SLIM_META, account, slim.select(account, batch)));
+    }
+
+    @Override
+    public MetaPage get(AccountId account, List<EmailId> ids, Set<MetaPart> parts) {
+        return get(account, ids);
     }
 
     private Map<EmailId, byte[]> rows(AccountId account, List<EmailId> ids) {

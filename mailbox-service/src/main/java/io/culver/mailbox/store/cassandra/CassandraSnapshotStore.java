@@ -53,4 +53,7 @@ final class CassandraSnapshotStore implements SnapshotStore {
     public Duration deletionDelay() {
         return BackupLimits.OBJECT_DELAY;
     }
+
+    @Override
+    public void requireRoomForCopies() {}
 }

@@ -7,6 +7,7 @@ import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.mailbox.store.encryption.StoreCipher;
+import io.culver.storage.Disk;
 import io.culver.storage.LostChanges;
 import io.culver.storage.StoreBackup;
 import io.culver.storage.cassandra.CassandraCluster;
@@ -15,6 +16,7 @@ import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.KeyspaceMarks;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
+import java.util.Optional;
 import java.util.UUID;
 
 /** A store in a keyspace of a Cassandra cluster, shared by any number of processes. */
@@ -105,6 +107,7 @@ public final class CassandraStore {
                         new LogPositionTable(client),
                         marks,
                         accounts,
+                        new Disk(() -> {}, Optional.empty(), Optional.of(client.compaction())),
                         StoreBackup.NONE,
                         LostChanges.NONE,
                         () -> client.layout(id, randomId),

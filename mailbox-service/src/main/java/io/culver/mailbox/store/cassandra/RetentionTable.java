@@ -79,4 +79,9 @@ final class RetentionTable implements RetentionSettings {
                         .setUuid("account", account.value())
                         .setIdempotent(true));
     }
+
+    @Override
+    public Optional<RetentionSetting> inForce(AccountId account) {
+        return find(account);
+    }
 }

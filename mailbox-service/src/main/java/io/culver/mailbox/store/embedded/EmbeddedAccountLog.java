@@ -7,6 +7,7 @@ import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.CommitId;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
@@ -21,6 +22,7 @@ import io.culver.storage.embedded.LockStripes;
 import io.culver.storage.embedded.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -54,6 +56,11 @@ final class EmbeddedAccountLog implements AccountLog {
     @Override
     public Optional<Head> head(AccountId account) {
         return database.get(ColumnFamily.LOG, key(account, HEAD)).map(HeadRow::decode);
+    }
+
+    @Override
+    public Map<AccountId, Head> heads(List<AccountId> accounts) {
+        return AccountLog.headOfEach(this, accounts);
     }
 
     @Override
@@ -207,6 +214,11 @@ final class EmbeddedAccountLog implements AccountLog {
                     }
                     return true;
                 });
+    }
+
+    @Override
+    public Optional<LoadedRows> loadedRows() {
+        return Optional.empty();
     }
 
     /** Writes a batch. Returns false if the outcome is unknown. */

@@ -1,7 +1,7 @@
 package io.culver.mailbox.store.embedded;
 
 import io.culver.mailbox.codec.meta.Blob;
-import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.BlobRows;
 import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.ChunkChecksum;
 import io.culver.model.AccountId;
@@ -10,7 +10,6 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.storage.FileScrub;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
 import io.culver.storage.embedded.RowKeys;
@@ -25,7 +24,7 @@ import java.util.Optional;
  * The octets of messages in RocksDB, with the key {@code blob chunk}. Writes are not synchronous:
  * the next append to an account's log makes them durable.
  */
-final class EmbeddedBlobStore implements BlobStore {
+final class EmbeddedBlobStore extends BlobRows {
     private final Database database;
     private final SmallMessages small;
 
@@ -40,14 +39,14 @@ final class EmbeddedBlobStore implements BlobStore {
     }
 
     @Override
-    public void put(BlobId blob, int chunk, Octets octets) {
+    public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
         CallSizes.checkChunk(octets);
         database.admitted().requireRoom(octets.shared().length);
         database.putUnsynced(ColumnFamily.CHUNK, key(blob, chunk), octets.shared());
     }
 
     @Override
-    public Octets get(BlobId blob, int chunk) {
+    public Octets getUnencrypted(BlobId blob, int chunk) {
         return getQuickly(blob, chunk)
                 .or(() -> database.get(ColumnFamily.CHUNK, key(blob, chunk)))
                 .map(Octets::wrap)
@@ -57,7 +56,7 @@ final class EmbeddedBlobStore implements BlobStore {
     }
 
     @Override
-    public Map<BlobId, Octets> beginnings(Collection<BlobId> blobs) {
+    protected Map<BlobId, Octets> beginnings(Collection<BlobId> blobs) {
         Map<BlobId, Octets> found = HashMap.newHashMap(blobs.size());
         List<BlobId> rest = new ArrayList<>();
         for (BlobId blob : blobs) {
@@ -121,16 +120,6 @@ final class EmbeddedBlobStore implements BlobStore {
                                 batch.delete(ColumnFamily.CHUNK, key(blob.id(), chunk));
                             }
                         }));
-    }
-
-    @Override
-    public void freeDisk() {
-        database.freeNow(ColumnFamily.CHUNK);
-    }
-
-    @Override
-    public Optional<FileScrub> scrub() {
-        return Optional.of(database.scrub());
     }
 
     private Optional<byte[]> getQuickly(BlobId blob, int chunk) {

@@ -33,6 +33,11 @@ final class EmbeddedIndexManifests implements IndexManifests {
     }
 
     @Override
+    public Optional<IndexManifest> findQuickly(AccountId account) {
+        return find(account);
+    }
+
+    @Override
     public boolean swap(AccountId account, Optional<UUID> expected, IndexManifest next) {
         CallSizes.checkManifest(next);
         ByteBuffer row = ByteBuffer.allocate(UUID_BYTES + next.octets().size());

@@ -6,6 +6,7 @@ import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.NewContent;
+import io.culver.mailbox.store.SlimMetas;
 import io.culver.mailbox.store.ThreadLinks;
 import io.culver.mailbox.store.encryption.Place;
 import io.culver.mailbox.store.encryption.StoreCipher;
@@ -23,6 +24,7 @@ import io.culver.storage.embedded.Database;
 import io.culver.storage.embedded.RowKeys;
 import io.culver.storage.embedded.SmallTable;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -108,9 +110,12 @@ final class EmbeddedMessageStore implements MessageStore {
     }
 
     @Override
-    public void put(AccountId account, EmailId id, MessageMeta meta, Octets chunk) {
-        put(account, id, meta); // first: after a crash, sweeping finds the chunk by its meta
-        small.put(account, id, chunkRow(account, meta, chunk));
+    public void put(AccountId account, NewContent content) {
+        EmailId id = content.email();
+        // The meta comes first: after a crash, sweeping finds the chunk by it.
+        put(account, id, content.meta());
+        content.chunk()
+                .ifPresent(it -> small.put(account, id, chunkRow(account, content.meta(), it)));
     }
 
     @Override
@@ -202,6 +207,11 @@ final class EmbeddedMessageStore implements MessageStore {
     }
 
     @Override
+    public void deleteAll(AccountId account, Collection<EmailId> ids) {
+        ids.forEach(it -> delete(account, it));
+    }
+
+    @Override
     public Map<EmailId, Octets> sortKeys(AccountId account, List<EmailId> ids) {
         CallSizes.checkIds(ids);
         LongSummaryStatistics range = ids.stream().mapToLong(EmailId::value).summaryStatistics();
@@ -270,5 +280,10 @@ final class EmbeddedMessageStore implements MessageStore {
     @Override
     public ThreadLinks threads() {
         return new EmbeddedThreadLinks(database);
+    }
+
+    @Override
+    public Optional<SlimMetas> slimMetas() {
+        return Optional.empty();
     }
 }

@@ -55,6 +55,11 @@ final class EmbeddedRetentionSettings implements RetentionSettings {
         database.write(batch -> batch.delete(ColumnFamily.DEFAULT, key(account)));
     }
 
+    @Override
+    public Optional<RetentionSetting> inForce(AccountId account) {
+        return find(account);
+    }
+
     private static byte[] key(AccountId account) {
         return SmallTable.RETENTION.key(account.value());
     }

@@ -10,6 +10,7 @@ import io.culver.model.Octets;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
 import io.culver.storage.embedded.RowKeys;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -72,5 +73,10 @@ final class EmbeddedSnapshotStore implements SnapshotStore {
     @Override
     public void requireRoomForCopies() {
         database.admitted().requireRoomForCopies();
+    }
+
+    @Override
+    public Duration deletionDelay() {
+        return Duration.ZERO;
     }
 }

@@ -5,7 +5,9 @@ import io.culver.accounts.store.embedded.EmbeddedAccountStore;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.mailbox.store.encryption.StoreCipher;
+import io.culver.storage.Disk;
 import io.culver.storage.StoreLayout;
+import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
 import io.culver.storage.embedded.EmbeddedBackup;
 import io.culver.storage.embedded.EmbeddedConfig;
@@ -59,6 +61,10 @@ public final class EmbeddedStore {
                         new EmbeddedLogPositions(database),
                         marks,
                         accounts,
+                        new Disk(
+                                () -> database.freeNow(ColumnFamily.CHUNK),
+                                Optional.of(database.scrub()),
+                                Optional.empty()),
                         new EmbeddedBackup(database, marks),
                         recovery,
                         () -> new StoreLayout(StoreLayout.Kind.EMBEDDED, id, List.of()),

@@ -39,7 +39,8 @@ final class EmbeddedUidlPages implements UidlPages {
 
     @Override
     public void deleteAll(AccountId account) {
-        forEach(
+        UidlPages.forEach(
+                this,
                 account,
                 page ->
                         database.write(batch ->

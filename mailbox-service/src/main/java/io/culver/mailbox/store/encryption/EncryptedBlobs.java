@@ -7,12 +7,9 @@ import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
 import io.culver.model.Octets;
-import io.culver.storage.Compaction;
-import io.culver.storage.FileScrub;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Encrypts the chunks whose calls name an account. The others are of files that have keys of their
@@ -25,44 +22,42 @@ record EncryptedBlobs(BlobStore stored, StoreCipher cipher) implements BlobStore
     }
 
     @Override
-    public void put(BlobId blob, int chunk, Octets octets) {
-        stored.put(blob, chunk, octets);
+    public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
+        stored.putUnencrypted(blob, chunk, octets);
     }
 
     @Override
-    public Octets get(BlobId blob, int chunk) {
-        return stored.get(blob, chunk);
+    public Octets getUnencrypted(BlobId blob, int chunk) {
+        return stored.getUnencrypted(blob, chunk);
     }
 
     @Override
     public void put(AccountId account, BlobId blob, int chunk, Octets octets) {
         CallSizes.checkChunk(octets);
-        stored.put(blob, chunk, cipher.encrypt(Place.ofChunk(account, blob, chunk), octets));
+        stored.put(
+                account, blob, chunk, cipher.encrypt(Place.ofChunk(account, blob, chunk), octets));
     }
 
     @Override
     public Octets get(AccountId account, BlobId blob, int chunk) {
-        return cipher.decrypt(Place.ofChunk(account, blob, chunk), stored.get(blob, chunk));
+        return cipher.decrypt(
+                Place.ofChunk(account, blob, chunk), stored.get(account, blob, chunk));
     }
 
     @Override
-    public void freeDisk() {
-        stored.freeDisk();
+    public Octets get(AccountId account, EmailId email, BlobId blob, int chunk) {
+        return cipher.decrypt(
+                Place.ofChunk(account, blob, chunk), stored.get(account, email, blob, chunk));
     }
 
     @Override
-    public Optional<FileScrub> scrub() {
-        return stored.scrub();
+    public BlobStore withoutBuckets() {
+        return new EncryptedBlobs(stored.withoutBuckets(), cipher);
     }
 
     @Override
     public BlobStore uncached() {
         return new EncryptedBlobs(stored.uncached(), cipher);
-    }
-
-    @Override
-    public Map<BlobId, Octets> beginnings(Collection<BlobId> blobs) {
-        return stored.beginnings(blobs);
     }
 
     @Override
@@ -90,10 +85,5 @@ record EncryptedBlobs(BlobStore stored, StoreCipher cipher) implements BlobStore
     @Override
     public void deleteBesideMetas(AccountId account, Collection<EmailId> messages) {
         stored.deleteBesideMetas(account, messages);
-    }
-
-    @Override
-    public Optional<Compaction> compaction() {
-        return stored.compaction();
     }
 }

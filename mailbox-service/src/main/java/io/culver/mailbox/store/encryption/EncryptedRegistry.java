@@ -92,11 +92,6 @@ record EncryptedRegistry(
     }
 
     @Override
-    public void forEach(DirectorySlice slice, Consumer<Row> visitor) {
-        stored.forEach(slice, it -> visitor.accept(decrypt(it)));
-    }
-
-    @Override
     public void forEach(DirectorySlice first, DirectorySlice last, Consumer<Row> visitor) {
         stored.forEach(first, last, it -> visitor.accept(decrypt(it)));
     }

@@ -68,6 +68,7 @@ public final class StoreCipher {
                         accounts.grants(),
                         accounts.sharing(),
                         registry),
+                stored.disk(),
                 stored.backup(),
                 stored.lostChanges(),
                 Optional.of(keys),

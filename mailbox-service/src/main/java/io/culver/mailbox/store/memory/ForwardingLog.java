@@ -5,12 +5,14 @@ import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** An account log that forwards to another one. Tests of several modules override single calls. */
@@ -29,6 +31,12 @@ public abstract class ForwardingLog implements AccountLog {
     @Override
     public Optional<Head> head(AccountId account) {
         return log.head(account);
+    }
+
+    /** Calls {@link #head}, so that a test which overrides that sees these reads, too. */
+    @Override
+    public Map<AccountId, Head> heads(List<AccountId> accounts) {
+        return AccountLog.headOfEach(this, accounts);
     }
 
     @Override
@@ -70,5 +78,10 @@ public abstract class ForwardingLog implements AccountLog {
     @Override
     public void delete(AccountId account) {
         log.delete(account);
+    }
+
+    @Override
+    public Optional<LoadedRows> loadedRows() {
+        return log.loadedRows();
     }
 }

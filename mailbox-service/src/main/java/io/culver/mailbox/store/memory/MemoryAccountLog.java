@@ -6,6 +6,7 @@ import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
@@ -34,6 +35,11 @@ public final class MemoryAccountLog implements AccountLog {
     @Override
     public Optional<Head> head(AccountId account) {
         return Optional.ofNullable(logs.get(account)).map(Log::head);
+    }
+
+    @Override
+    public Map<AccountId, Head> heads(List<AccountId> accounts) {
+        return AccountLog.headOfEach(this, accounts);
     }
 
     @Override
@@ -83,6 +89,11 @@ public final class MemoryAccountLog implements AccountLog {
     public void delete(AccountId account) {
         WritePermit.use();
         logs.computeIfPresent(account, (_, log) -> log.head().isClosed() ? null : log);
+    }
+
+    @Override
+    public Optional<LoadedRows> loadedRows() {
+        return Optional.empty();
     }
 
     private Log log(AccountId account) {

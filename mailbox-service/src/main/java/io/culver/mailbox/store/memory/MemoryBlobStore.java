@@ -1,6 +1,6 @@
 package io.culver.mailbox.store.memory;
 
-import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.BlobRows;
 import io.culver.mailbox.store.CallSizes;
 import io.culver.model.BlobId;
 import io.culver.model.MailError;
@@ -11,20 +11,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The octets of messages in memory. */
-final class MemoryBlobStore implements BlobStore {
+final class MemoryBlobStore extends BlobRows {
     private record Key(BlobId blob, int chunk) {}
 
     private final Map<Key, Octets> chunks = new ConcurrentHashMap<>();
 
     @Override
-    public void put(BlobId blob, int chunk, Octets octets) {
+    public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
         WritePermit.use();
         CallSizes.checkChunk(octets);
         chunks.put(new Key(blob, chunk), octets);
     }
 
     @Override
-    public Octets get(BlobId blob, int chunk) {
+    public Octets getUnencrypted(BlobId blob, int chunk) {
         Octets octets = chunks.get(new Key(blob, chunk));
         if (octets == null) {
             throw new MailException(MailError.NO_SUCH_MESSAGE, "The message no longer exists");

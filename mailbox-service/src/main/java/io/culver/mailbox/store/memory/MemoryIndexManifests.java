@@ -20,6 +20,11 @@ final class MemoryIndexManifests implements IndexManifests {
     }
 
     @Override
+    public Optional<IndexManifest> findQuickly(AccountId account) {
+        return find(account);
+    }
+
+    @Override
     public synchronized boolean swap(
             AccountId account, Optional<UUID> expected, IndexManifest next) {
         WritePermit.use();

@@ -3,7 +3,6 @@ package io.culver.mailbox.store.memory;
 import io.culver.mailbox.codec.meta.SortKeysCodec;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.store.CallSizes;
-import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.SlimMetas;
 import io.culver.mailbox.store.ThreadLinks;
@@ -23,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Message metas in memory. */
-final class MemoryMessageStore implements MessageStore, SlimMetas, NeedsBucket {
+final class MemoryMessageStore extends SimpleMessageStore implements SlimMetas, NeedsBucket {
     private static final int BATCH = 32;
 
     private record Key(AccountId account, EmailId id) {}

@@ -28,4 +28,9 @@ final class MemoryRetentionSettings implements RetentionSettings {
         WritePermit.use();
         settings.remove(account);
     }
+
+    @Override
+    public Optional<RetentionSetting> inForce(AccountId account) {
+        return find(account);
+    }
 }

@@ -8,6 +8,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.storage.WritePermit;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -48,4 +49,12 @@ public final class MemorySnapshotStore implements SnapshotStore {
         WritePermit.use();
         ids.forEach(id -> objects.remove(new Key(account, id)));
     }
+
+    @Override
+    public Duration deletionDelay() {
+        return Duration.ZERO;
+    }
+
+    @Override
+    public void requireRoomForCopies() {}
 }

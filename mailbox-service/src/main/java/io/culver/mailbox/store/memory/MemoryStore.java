@@ -5,6 +5,7 @@ import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.mailbox.store.encryption.StoreCipher;
+import io.culver.storage.Disk;
 import io.culver.storage.LostChanges;
 import io.culver.storage.StoreBackup;
 import io.culver.storage.StoreLayout;
@@ -39,6 +40,7 @@ public final class MemoryStore {
                         new MemoryLogPositions(),
                         new MemoryMarks(),
                         accounts,
+                        Disk.NONE,
                         StoreBackup.NONE,
                         LostChanges.NONE,
                         () ->

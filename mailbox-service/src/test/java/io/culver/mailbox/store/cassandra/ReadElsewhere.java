@@ -1,15 +1,17 @@
 package io.culver.mailbox.store.cassandra;
 
+import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.store.BlobRows;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.ThreadLinks;
+import io.culver.mailbox.store.memory.SimpleMessageStore;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
@@ -17,7 +19,15 @@ import java.util.Map;
 final class ReadElsewhere {
     private ReadElsewhere() {}
 
-    record Messages(MessageStore writer, MessageStore reader) implements MessageStore {
+    static final class Messages extends SimpleMessageStore {
+        private final MessageStore writer;
+        private final MessageStore reader;
+
+        Messages(MessageStore writer, MessageStore reader) {
+            this.writer = writer;
+            this.reader = reader;
+        }
+
         @Override
         public void put(AccountId account, EmailId id, MessageMeta meta) {
             writer.put(account, id, meta);
@@ -49,20 +59,28 @@ final class ReadElsewhere {
         }
     }
 
-    record Blobs(BlobStore writer, BlobStore reader) implements BlobStore {
-        @Override
-        public void put(BlobId blob, int chunk, Octets octets) {
-            writer.put(blob, chunk, octets);
+    static final class Blobs extends BlobRows {
+        private final BlobStore writer;
+        private final BlobStore reader;
+
+        Blobs(BlobStore writer, BlobStore reader) {
+            this.writer = writer;
+            this.reader = reader;
         }
 
         @Override
-        public Octets get(BlobId blob, int chunk) {
-            return reader.get(blob, chunk);
+        public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
+            writer.putUnencrypted(blob, chunk, octets);
         }
 
         @Override
-        public Map<BlobId, Octets> beginnings(Collection<BlobId> blobs) {
-            return reader.beginnings(blobs);
+        public Octets getUnencrypted(BlobId blob, int chunk) {
+            return reader.getUnencrypted(blob, chunk);
+        }
+
+        @Override
+        public Map<BlobId, Octets> beginnings(AccountId account, Map<EmailId, Blob> blobs) {
+            return reader.beginnings(account, blobs);
         }
 
         @Override

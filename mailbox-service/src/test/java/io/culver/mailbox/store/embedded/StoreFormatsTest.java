@@ -145,7 +145,8 @@ class StoreFormatsTest {
     }
 
     private int foundByBlobIds(Store store) {
-        return store.blobs().beginnings(contents.values().stream().map(Blob::id).toList()).size();
+        // No message of this other account is beside a meta.
+        return store.blobs().beginnings(new AccountId(new UUID(7, 7)), contents).size();
     }
 
     private void assertHasAll(Store store) {

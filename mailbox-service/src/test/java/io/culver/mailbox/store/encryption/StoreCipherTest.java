@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.Encryption;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.KeyChain;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
@@ -65,7 +66,8 @@ class StoreCipherTest {
     private byte[] encrypted() {
         enable();
         StoreCipher cipher = newCipher();
-        Stream.of(ADA, BOB).forEach(cipher.above(below).accountLog()::create);
+        var log = cipher.above(below).accountLog();
+        Stream.of(ADA, BOB).forEach(it -> log.create(it, Head.EMPTY));
         return cipher.encrypt(PLACE, TEXT);
     }
 
@@ -125,7 +127,7 @@ class StoreCipherTest {
 
     @Test
     void anExistingAccountStaysPlainForTheDelay() {
-        below.accountLog().create(ADA);
+        below.accountLog().create(ADA, Head.EMPTY);
         enable();
         StoreCipher cipher = newCipher();
         assertTrue(cipher.above(below).encryption().orElseThrow().addKey(ADA, chain).isPresent());

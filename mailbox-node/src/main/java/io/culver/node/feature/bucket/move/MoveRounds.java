@@ -122,7 +122,7 @@ public final class MoveRounds {
             if (hasAllSlices) {
                 directory.forEach(begin);
             } else {
-                pass.forEachOwn(DirectorySlice.ALL, it -> directory.forEach(it, begin));
+                pass.forEachOwn(DirectorySlice.ALL, it -> directory.forEach(it, it, begin));
             }
         }
         try (Workers workers = workers(it -> mover.visitDeletedIfDue(it, tally), pass)) {
@@ -130,7 +130,7 @@ public final class MoveRounds {
             if (hasAllSlices) {
                 directory.forEachDeletion(begin);
             } else {
-                pass.forEachOwn(DirectorySlice.ALL, it -> directory.forEachDeletion(it, begin));
+                pass.forEachOwn(DirectorySlice.ALL, it -> directory.forEachDeletion(it, it, begin));
             }
         }
     }

@@ -10,8 +10,7 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.feature.bucket.domain.Label;
 import io.culver.node.feature.bucket.domain.Parcel;
-import io.culver.storage.Compaction;
-import io.culver.storage.FileScrub;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -176,11 +175,6 @@ public final class ParcelBlobs implements BlobStore {
     }
 
     @Override
-    public Optional<FileScrub> scrub() {
-        return rows.scrub();
-    }
-
-    @Override
     public BlobStore uncached() {
         return new ParcelBlobs(rows.uncached(), labels, reader, ahead);
     }
@@ -202,13 +196,13 @@ public final class ParcelBlobs implements BlobStore {
     }
 
     @Override
-    public void put(BlobId blob, int chunk, Octets octets) {
-        rows.put(blob, chunk, octets);
+    public void putUnencrypted(BlobId blob, int chunk, Octets octets) {
+        rows.putUnencrypted(blob, chunk, octets);
     }
 
     @Override
-    public Octets get(BlobId blob, int chunk) {
-        return rows.get(blob, chunk);
+    public Octets getUnencrypted(BlobId blob, int chunk) {
+        return rows.getUnencrypted(blob, chunk);
     }
 
     @Override
@@ -232,7 +226,7 @@ public final class ParcelBlobs implements BlobStore {
     }
 
     @Override
-    public Optional<Compaction> compaction() {
-        return rows.compaction();
+    public void deleteBesideMetas(AccountId account, Collection<EmailId> messages) {
+        rows.deleteBesideMetas(account, messages);
     }
 }

@@ -47,12 +47,6 @@ record ParcelMetas(MessageStore rows, WholeMetas parcels, BiConsumer<AccountId, 
     }
 
     @Override
-    public void put(AccountId account, EmailId id, MessageMeta meta, Octets chunk) {
-        rows.put(account, id, meta, chunk);
-        onNew.accept(account, meta.size());
-    }
-
-    @Override
     public void put(AccountId account, NewContent content) {
         rows.put(account, content);
         onNew.accept(account, content.meta().size());

@@ -158,8 +158,11 @@ final class GuardedAccounts {
         }
 
         @Override
-        public void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor) {
-            all.forEach(slice, visitor);
+        public void forEach(
+                DirectorySlice first,
+                DirectorySlice last,
+                BiConsumer<AccountId, AccountId> visitor) {
+            all.forEach(first, last, visitor);
         }
 
         @Override
@@ -198,8 +201,9 @@ final class GuardedAccounts {
         }
 
         @Override
-        public void forEach(DirectorySlice slice, Consumer<Registry.Row> visitor) {
-            all.forEach(slice, visitor);
+        public void forEach(
+                DirectorySlice first, DirectorySlice last, Consumer<Registry.Row> visitor) {
+            all.forEach(first, last, visitor);
         }
 
         @Override

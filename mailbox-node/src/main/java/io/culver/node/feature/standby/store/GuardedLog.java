@@ -11,6 +11,7 @@ import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,22 +74,13 @@ record GuardedLog(AccountLog logs, WriteGuard guard, SkippedNumbers numbers) imp
 
     @Override
     public void setStatus(AccountId account, Head.Status expected, Head.Status next) {
-        guard.change(account, () -> logs.setStatus(numbers.used(account), expected, next));
-    }
-
-    @Override
-    public void freeze(AccountId account) {
-        logs.freeze(account);
-    }
-
-    @Override
-    public void thaw(AccountId account) {
-        logs.thaw(account);
-    }
-
-    @Override
-    public void close(AccountId account) {
-        guard.change(account, () -> logs.close(numbers.used(account)));
+        boolean isAboutDamage =
+                EnumSet.of(expected, next).equals(EnumSet.of(Head.Status.OPEN, Head.Status.FROZEN));
+        if (isAboutDamage) {
+            logs.setStatus(account, expected, next);
+        } else {
+            guard.change(account, () -> logs.setStatus(numbers.used(account), expected, next));
+        }
     }
 
     @Override

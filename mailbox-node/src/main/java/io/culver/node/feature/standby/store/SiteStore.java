@@ -86,6 +86,7 @@ public final class SiteStore {
                         plain.positions(),
                         plain.marks(),
                         GuardedAccounts.of(accounts, guard, catalogue),
+                        plain.disk(),
                         plain.backup(),
                         plain.lostChanges(),
                         plain.encryption(),

@@ -9,6 +9,7 @@ import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.CallOrigin;
+import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
@@ -166,7 +167,7 @@ public final class SkippedNumbers {
             if (failure.error() != MailError.CORRUPTION || !head.isOpen()) {
                 throw failure;
             }
-            store.accountLog().freeze(account);
+            AccountLog.freeze(store.accountLog(), account);
             return false;
         } finally {
             room.release();

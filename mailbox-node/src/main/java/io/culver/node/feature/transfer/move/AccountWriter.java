@@ -12,6 +12,8 @@ import io.culver.mailbox.ingest.ChunkFormat;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.NewContent;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.GroupName;
@@ -146,7 +148,7 @@ public final class AccountWriter implements Arrival {
         }
         account = id; // only now may a failure delete anything
         new ArrivalEnds(here).removeAll(claim); // of an interrupted move, or of the deleted account
-        store.accountLog().create(id);
+        store.accountLog().create(id, Head.EMPTY);
     }
 
     private Optional<AccountState.Counters> numbersOfDeleted(AccountId id) {
@@ -184,7 +186,8 @@ public final class AccountWriter implements Arrival {
             writes.begin(() -> {
                 if (store.messages().keepsOctets(meta.size())) {
                     Octets plain = ChunkFormat.asPlain(meta.blob(), chunks.getFirst());
-                    store.messages().put(id, content.email(), meta, plain);
+                    store.messages()
+                            .put(id, new NewContent(content.email(), meta, Optional.of(plain)));
                 } else {
                     blobs.put(id, meta.blob(), 0, chunks.getFirst());
                     store.messages().put(id, content.email(), meta);

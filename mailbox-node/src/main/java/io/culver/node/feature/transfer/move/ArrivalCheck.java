@@ -5,6 +5,7 @@ import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.WholeState;
 import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.memory.MemoryAccountLog;
 import io.culver.model.AccountId;
 import io.culver.model.EntryId;
@@ -89,7 +90,7 @@ public final class ArrivalCheck implements Arrival {
                         beginning.terms(),
                         here.check(beginning),
                         new ArrivingLog(id, log, here));
-        log.create(id);
+        log.create(id, Head.EMPTY);
         existing.addAll(here.store().snapshots().list(id));
     }
 

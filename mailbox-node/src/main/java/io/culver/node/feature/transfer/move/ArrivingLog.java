@@ -62,7 +62,7 @@ final class ArrivingLog {
     }
 
     private Head begin(AccountPart.Entries part) {
-        log.close(account);
+        AccountLog.close(log, account);
         guard.deleteLog(log, account);
         var floor = new ModSeq(part.first().value() - 1);
         EntryHash hash = EntryCodec.decode(part.entries().getFirst()).predecessor();

@@ -178,7 +178,8 @@ class ExportedPastTest extends OneCustodian {
                 mail("large") + "0123456789abcd\r\n".repeat(EvidenceLimits.BUFFERED_OCTETS / 16);
         EmailId damaged = append(large);
         append(large);
-        store.blobs().put(ContentBlob.of(ada.id(), damaged), 30, Octets.wrap(new byte[50]));
+        store.blobs()
+                .putUnencrypted(ContentBlob.of(ada.id(), damaged), 30, Octets.wrap(new byte[50]));
 
         Findings result = export();
 

@@ -132,6 +132,7 @@ abstract class PushFixture {
                         .registry()
                         .forEach(
                                 slice,
+                                slice,
                                 it ->
                                         all.append(it.section())
                                                 .append(
