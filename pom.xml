@@ -589,6 +589,11 @@
       </dependency>
       <dependency>
         <groupId>org.apache.poi</groupId>
+        <artifactId>poi-ooxml</artifactId>
+        <version>${poi.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.poi</groupId>
         <artifactId>poi-ooxml-lite</artifactId>
         <version>${poi.version}</version>
       </dependency>
