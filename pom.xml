@@ -88,8 +88,8 @@
     <netty-tcnative.version>2.0.86.Final</netty-tcnative.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <opentelemetry-instrumentation.version>2.29.0-alpha</opentelemetry-instrumentation.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <opentelemetry-instrumentation.version>2.34.0-alpha</opentelemetry-instrumentation.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <poi.version>6.0.1</poi.version>
     <progressbar.version>0.10.2</progressbar.version>
@@ -526,9 +526,15 @@
         <version>${netty-tcnative.version}</version>
       </dependency>
       <dependency>
+        <!-- Its latest version in the repository, which is behind the other instrumentations. -->
+        <groupId>io.opentelemetry.instrumentation</groupId>
+        <artifactId>opentelemetry-cassandra-4.4</artifactId>
+        <version>2.32.0-alpha</version>
+      </dependency>
+      <dependency>
         <groupId>io.opentelemetry.proto</groupId>
         <artifactId>opentelemetry-proto</artifactId>
-        <version>1.11.0-alpha</version>
+        <version>1.12.0-alpha</version>
       </dependency>
       <dependency>
         <groupId>me.tongfei</groupId>
@@ -812,6 +818,11 @@
         <groupId>org.testcontainers</groupId>
         <artifactId>testcontainers</artifactId>
         <version>${testcontainers.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>2.7</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
