@@ -72,7 +72,7 @@
     <error-prone.version>2.54.0</error-prone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <grpc.version>1.86.0</grpc.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jsoup.version>1.24.1</jsoup.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jte.version>3.2.5</jte.version>
@@ -82,8 +82,7 @@
     <logback.version>1.6.10</logback.version>
     <lucene.version>10.6.1</lucene.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <micronaut.core.version>4.10.37</micronaut.core.version>
-    <micronaut.version>4.10.21</micronaut.version>
+    <micronaut.version>5.2.11</micronaut.version>
     <!-- The version that netty-bom names, which decides the native library. -->
     <netty-tcnative.version>2.0.86.Final</netty-tcnative.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -202,9 +201,17 @@
       </dependency>
 
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <!-- Only for libraries that still need Jackson 2, such as Cassandra's driver. -->
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>2.23.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -287,98 +294,6 @@
         <version>${micronaut.version}</version>
         <type>pom</type>
         <scope>import</scope>
-      </dependency>
-
-      <!-- Micronaut's core, ahead of its platform. Remove these lines when the platform has caught up. -->
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-aop</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-buffer-netty</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-context</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-context-propagation</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-core</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-core-reactive</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-discovery-core</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-http</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-http-netty</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-http-server</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-http-server-netty</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-inject</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-jackson-core</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-json-core</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-management</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-retry</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-router</artifactId>
-        <version>${micronaut.core.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-runtime</artifactId>
-        <version>${micronaut.core.version}</version>
       </dependency>
 
       <!-- Ahead of the libraries that bring them, for CVE-2026-47857, CVE-2026-47863 and CVE-2026-49844. -->

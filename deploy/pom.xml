@@ -115,7 +115,7 @@
                 <exec executable="${java.home}/bin/java" failonerror="true">
                   <arg value="-XX:TieredStopAtLevel=1"/>
                   <arg value="--class-path"/>
-                  <arg path="${com.fasterxml.jackson.core:jackson-databind:jar}:${com.fasterxml.jackson.core:jackson-core:jar}:${com.fasterxml.jackson.core:jackson-annotations:jar}"/>
+                  <arg path="${tools.jackson.core:jackson-databind:jar}:${tools.jackson.core:jackson-core:jar}:${com.fasterxml.jackson.core:jackson-annotations:jar}"/>
                   <arg value="${project.basedir}/notices/Notices.java"/>
                   <arg value="${project.basedir}/notices"/>
                   <arg value="${project.build.directory}/bom.json"/>

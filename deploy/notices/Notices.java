@@ -1,7 +1,5 @@
 package notices;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -22,6 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Writes the notices of all that the packages contain, and fails if a licence text is missing. Only
@@ -113,7 +113,7 @@ final class Notices {
     private void addLibraries(JsonNode sbom) throws IOException {
         Map<String, JsonNode> byName = new TreeMap<>();
         for (JsonNode it : sbom.path("components")) {
-            byName.put(name(it) + ":" + it.path("version").asText(), it);
+            byName.put(name(it) + ":" + it.path("version").asString(), it);
         }
         for (var library : byName.entrySet()) {
             addLibrary(library.getKey(), library.getValue());
@@ -123,11 +123,11 @@ final class Notices {
     }
 
     private static String name(JsonNode library) {
-        return library.path("group").asText() + ":" + library.path("name").asText();
+        return library.path("group").asString() + ":" + library.path("name").asString();
     }
 
     private void addLibrary(String title, JsonNode library) throws IOException {
-        String group = library.path("group").asText();
+        String group = library.path("group").asString();
         List<Row> listed =
                 rows.stream()
                         .filter(it -> it.library.equals(group) || it.library.equals(name(library)))
@@ -140,7 +140,7 @@ final class Notices {
         }
         out.append("\n" + title + "\n");
         Contents contents = Contents.of(jars);
-        boolean isApache = library.path("licenses").findValuesAsText("id").contains("Apache-2.0");
+        boolean isApache = library.path("licenses").findValuesAsString("id").contains("Apache-2.0");
         boolean hasText = isCulver || contents.hasLicence() || has(listed, "own");
         boolean isOnlyTakenFrom = jars.isEmpty() && !listed.isEmpty();
         if (!hasText && isApache) {
@@ -165,7 +165,7 @@ final class Notices {
 
     /** A library can have a further jar for each platform. */
     private List<Path> takeJars(JsonNode library) {
-        String stem = library.path("name").asText() + "-" + library.path("version").asText();
+        String stem = library.path("name").asString() + "-" + library.path("version").asString();
         Pattern name = Pattern.compile(Pattern.quote(stem) + "(-.*)?\\.jar");
         List<Path> jars =
                 unlistedJars.stream()

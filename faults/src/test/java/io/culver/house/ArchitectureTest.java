@@ -206,6 +206,12 @@ class ArchitectureTest {
         home("io.micronaut..", "io.culver.standalone..", "io.culver.http.netty");
     }
 
+    /** Cassandra's driver brings Jackson 2, whose classes have the names of Jackson 3's. */
+    @Test
+    void jsonIsJackson3() {
+        check(noClasses().should().dependOnClassesThat().resideInAnyPackage("com.fasterxml.jackson.core..", "com.fasterxml.jackson.databind.."));
+    }
+
     private static void home(String technology, String... homes) {
         check(
                 noClasses()

@@ -1,6 +1,5 @@
 package io.culver.jmap;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.http.web.Request;
 import io.culver.imap.store.OctetWriter;
 import io.culver.jmap.core.Ijson;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import tools.jackson.databind.JsonNode;
 
 /** Passes the body of a request on to the user's mailbox node. RFC 8620 §6.1 */
 final class BlobUpload implements OctetWriter {

@@ -1,6 +1,5 @@
 package io.culver.jmap;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.login.SharedLogin;
 import io.culver.jmap.mail.ApiRequest;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** The methods that one request can call. */
 final class Capabilities {

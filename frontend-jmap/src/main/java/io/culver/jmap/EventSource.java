@@ -1,6 +1,5 @@
 package io.culver.jmap;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.http.web.Request;
 import io.culver.imap.store.Account;
 import io.culver.imap.store.AccountEmails;
@@ -29,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Sends the new states of a user's accounts to one client. It ends with its login. RFC 8620 §7.3

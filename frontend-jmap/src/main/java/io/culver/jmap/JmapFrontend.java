@@ -1,7 +1,5 @@
 package io.culver.jmap;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.http.web.Request;
 import io.culver.http.web.Response;
 import io.culver.http.web.Site;
@@ -32,6 +30,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Answers the requests of JMAP's port. Pages of any origin may call it, as it takes no cookies.

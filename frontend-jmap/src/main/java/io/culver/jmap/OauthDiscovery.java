@@ -1,11 +1,11 @@
 package io.culver.jmap;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.http.web.Response;
 import io.culver.jmap.core.Ijson;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Names the provider from which a program gets its access token. RFC 9728

@@ -1,6 +1,5 @@
 package io.culver.jmap;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.JmapLimits;
 import io.culver.jmap.login.SharedLogin;
@@ -13,6 +12,7 @@ import io.culver.model.email.EmailLimits;
 import io.culver.model.sieve.ScriptLanguage;
 import java.util.TreeSet;
 import java.util.UUID;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Describes the server and a user's accounts. RFC 8620 §2 */
 final class SessionResource {

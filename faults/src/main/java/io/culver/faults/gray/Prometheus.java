@@ -1,6 +1,5 @@
 package io.culver.faults.gray;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A real Prometheus with the rules that Culver ships. */
 final class Prometheus implements AutoCloseable {
@@ -53,11 +53,11 @@ final class Prometheus implements AutoCloseable {
         URL alerts = URI.create("http://127.0.0.1:" + port + "/api/v1/alerts").toURL();
         try (InputStream in = alerts.openConnection(Proxy.NO_PROXY).getInputStream()) {
             return new JsonMapper()
-                    .readTree(in)
+                    .readTree(in.readAllBytes())
                     .at("/data/alerts")
                     .valueStream()
-                    .filter(it -> it.path("state").asText().equals("firing"))
-                    .map(it -> it.at("/labels/alertname").asText())
+                    .filter(it -> it.path("state").asString().equals("firing"))
+                    .map(it -> it.at("/labels/alertname").asString())
                     .collect(Collectors.toSet());
         }
     }

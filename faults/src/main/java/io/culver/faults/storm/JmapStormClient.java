@@ -1,7 +1,5 @@
 package io.culver.faults.storm;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.culver.faults.history.Event;
 import io.culver.faults.history.Outcome;
 import io.culver.faults.history.StormCommand;
@@ -21,6 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * A user's device that speaks JMAP. It changes emails in mailboxes of its own, and follows all that
@@ -38,7 +38,7 @@ final class JmapStormClient {
     private final Consumer<Event> history;
     private final RandomGenerator random;
     private Map<String, JsonNode> cache = Map.of();
-    private JsonNode state = TextNode.valueOf("");
+    private JsonNode state = StringNode.valueOf("");
     private List<String> mailboxes = List.of();
     private @Nullable JmapClient client;
 
@@ -94,7 +94,7 @@ final class JmapStormClient {
                             .get(1)
                             .path("ids")
                             .valueStream()
-                            .map(JsonNode::asText)
+                            .map(JsonNode::asString)
                             .toList();
         }
         return client;
@@ -142,7 +142,7 @@ final class JmapStormClient {
             return;
         }
         JsonNode email = own.get(random.nextInt(own.size()));
-        String token = email.path("subject").asText();
+        String token = email.path("subject").asString();
         if (random.nextInt(4) == 0) {
             write(jmap, token, StormCommand.ABSENT, "destroy: [" + email.path("id") + "]");
         } else {
@@ -156,7 +156,7 @@ final class JmapStormClient {
         Outcome outcome = Outcome.INFO;
         try {
             JsonNode response = jmap.call("Email/set " + arguments).getFirst();
-            if (!response.path("type").asText().equals("serverPartialFail")) {
+            if (!response.path("type").asString().equals("serverPartialFail")) {
                 outcome =
                         Stream.of("created", "updated", "destroyed").anyMatch(response::hasNonNull)
                                 ? Outcome.OK
@@ -192,7 +192,7 @@ final class JmapStormClient {
             throw new ConnectionLostException(fresh.toString());
         }
         Map<String, JsonNode> followed = new HashMap<>(cache);
-        responses.getFirst().path("destroyed").forEach(it -> followed.remove(it.asText()));
+        responses.getFirst().path("destroyed").forEach(it -> followed.remove(it.asString()));
         responses.subList(1, 3).forEach(it -> followed.putAll(byId(it)));
         cache = byId(fresh);
         state = fresh.path("state");
@@ -213,7 +213,7 @@ final class JmapStormClient {
                 own().stream()
                         .flatMap(it ->
                                 Stream.of(
-                                        it.path("subject").asText(),
+                                        it.path("subject").asString(),
                                         value(
                                                 Stream.of("mailboxIds", "keywords")
                                                         .flatMap(name ->
@@ -225,7 +225,7 @@ final class JmapStormClient {
     private static Map<String, JsonNode> byId(JsonNode got) {
         return got.path("list")
                 .valueStream()
-                .collect(Collectors.toMap(it -> it.path("id").asText(), it -> it));
+                .collect(Collectors.toMap(it -> it.path("id").asString(), it -> it));
     }
 
     private void note(long begun, Verb verb, Stream<String> words, Outcome outcome) {

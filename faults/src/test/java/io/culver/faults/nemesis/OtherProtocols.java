@@ -3,8 +3,6 @@ package io.culver.faults.nemesis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.LoginName;
 import io.culver.node.frame.access.AddAdministrator;
@@ -25,6 +23,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** One message's path through the front ends for LMTP, POP3, JMAP and HTTP. */
 record OtherProtocols(UpgradedCluster cluster) {
@@ -75,7 +75,7 @@ record OtherProtocols(UpgradedCluster cluster) {
                         .getLast();
         JsonNode email = found.path("list").path(0);
         assertEquals(
-                TEXT + "\n", email.path("bodyValues").findPath("value").asText(), found::toString);
+                TEXT + "\n", email.path("bodyValues").findPath("value").asString(), found::toString);
 
         JsonNode changes =
                 ada.require(

@@ -1,19 +1,28 @@
 package io.culver.http.api;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /** Writes maps, lists, texts, numbers and truth values as JSON. RFC 8259 */
 public final class Json {
     static final String TYPE = "application/json";
 
     private static final JsonFactory FACTORY = new JsonFactory();
+    private static final ObjectWriteContext INDENTED = new ObjectWriteContext.Base() {
+        @Override
+        public PrettyPrinter getPrettyPrinter() {
+            return new DefaultPrettyPrinter();
+        }
+    };
 
     private Json() {}
 
@@ -29,22 +38,20 @@ public final class Json {
     /** Ends with a line feed. */
     public static String write(Object value, boolean isIndented) {
         var text = new StringWriter();
-        try (JsonGenerator json = FACTORY.createGenerator(text)) {
-            write(isIndented ? json.useDefaultPrettyPrinter() : json, value);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        try (JsonGenerator json = FACTORY.createGenerator(isIndented ? INDENTED : ObjectWriteContext.empty(), text)) {
+            write(json, value);
         }
         return text + "\n";
     }
 
-    private static void write(JsonGenerator json, Object value) throws IOException {
+    private static void write(JsonGenerator json, Object value) {
         switch (value) {
             case Boolean truth -> json.writeBoolean(truth);
             case Number number -> json.writeNumber(number.toString());
             case Map<?, ?> object -> {
                 json.writeStartObject();
                 for (var field : object.entrySet()) {
-                    json.writeFieldName(field.getKey().toString());
+                    json.writeName(field.getKey().toString());
                     write(json, field.getValue());
                 }
                 json.writeEndObject();

@@ -51,7 +51,7 @@ public record Composer(
         wrong.refuse();
         if (!header.has("message-id")) {
             String from =
-                    PortableAddresses.withAsciiDomain(email.json().at("/from/0/email").asText());
+                    PortableAddresses.withAsciiDomain(email.json().at("/from/0/email").asString());
             header.add(
                     "Message-ID",
                     "<"

@@ -1,6 +1,5 @@
 package io.culver.jmap.compose;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.JmapLimits;
 import io.culver.jmap.core.WrongProperties;
@@ -20,6 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the body parts of a new email. For one use. RFC 8621 §4.1.4, §4.6 */
 final class NewBody {
@@ -93,7 +93,7 @@ final class NewBody {
                             && it.json().hasNonNull("cid")
                             && it.json()
                                     .path("disposition")
-                                    .asText("inline")
+                                    .asString("inline")
                                     .equalsIgnoreCase("inline");
             part(it, "text/plain", isShown ? "inline" : "attachment", 0)
                     .ifPresent((isShown ? related : mixed)::add);
@@ -258,10 +258,10 @@ final class NewBody {
         }
         if (partId.isPresent()) {
             JsonNode value = email.json().path("bodyValues").path(partId.get()).path("value");
-            if (!value.isTextual()) {
+            if (!value.isString()) {
                 wrong.add(part.name() + "/partId", "bodyValues has no value for this partId");
             }
-            return NewPart.text(header, type, value.asText());
+            return NewPart.text(header, type, value.asString(""));
         }
         if (blobId.isPresent()) {
             return NewPart.blob(

@@ -1,10 +1,10 @@
 package io.culver.jmap.core;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What the calls of one request pass on to each other. For one thread. */
 public final class CallChain {
@@ -23,7 +23,7 @@ public final class CallChain {
 
     /** Replaces a creation id. An unknown one stays, and names no object. RFC 8620 §5.3 */
     public String resolve(String id) {
-        return id.startsWith("#") ? created.path(id.substring(1)).asText(id) : id;
+        return id.startsWith("#") ? created.path(id.substring(1)).asString(id) : id;
     }
 
     /** RFC 8620 §5.4, RFC 8621 §7.5 */

@@ -1,12 +1,12 @@
 package io.culver.jmap.core;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A value that a client has sent, or has left out. Reading it as the wrong type fails with {@code
@@ -66,12 +66,12 @@ public record Given(String name, JsonNode json) {
     }
 
     public String text() {
-        return as(json.isTextual(), "a string").textValue();
+        return as(json.isString(), "a string").stringValue();
     }
 
     /** RFC 8620 §1.2 */
     public String id() {
-        return as(json.isTextual() && ID.matcher(json.textValue()).matches(), "an id").textValue();
+        return as(json.isString() && ID.matcher(json.stringValue()).matches(), "an id").stringValue();
     }
 
     public boolean bool() {
@@ -100,7 +100,7 @@ public record Given(String name, JsonNode json) {
         String expected = "a time such as 2026-01-31T09:00:00Z";
         try {
             return Instant.parse(
-                    as(text().matches("\\d{4}-[-0-9]+T[:.0-9]+Z"), expected).textValue());
+                    as(text().matches("\\d{4}-[-0-9]+T[:.0-9]+Z"), expected).stringValue());
         } catch (DateTimeParseException _) {
             throw invalid(expected);
         }

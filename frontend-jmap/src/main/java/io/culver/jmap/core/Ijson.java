@@ -1,16 +1,5 @@
 package io.culver.jmap.core;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.culver.model.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -18,6 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Reads and writes Internet JSON. RFC 8620 §1.5 */
 public final class Ijson {
@@ -25,14 +26,13 @@ public final class Ijson {
             JsonMapper.builder(
                             JsonFactory.builder()
                                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                                    .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                                    .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
                                     .streamReadConstraints(
                                             StreamReadConstraints.builder()
                                                     .maxNestingDepth(JmapLimits.DEPTH)
                                                     .maxTokenCount(JmapLimits.TOKENS)
                                                     .build())
                                     .build())
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .build();
 
     private Ijson() {}
@@ -48,12 +48,12 @@ public final class Ijson {
     }
 
     public static ArrayNode strings(Stream<String> values) {
-        return array(values.map(TextNode::valueOf));
+        return array(values.map(StringNode::valueOf));
     }
 
     /** A text from a message, or null. */
     public static JsonNode text(Optional<String> text) {
-        return text.<JsonNode>map(it -> TextNode.valueOf(clean(it))).orElse(NullNode.instance);
+        return text.<JsonNode>map(it -> StringNode.valueOf(clean(it))).orElse(NullNode.instance);
     }
 
     /** The same for several texts; null if there are none. */
@@ -81,9 +81,9 @@ public final class Ijson {
     }
 
     private static boolean isClean(JsonNode node) {
-        return node.isTextual()
-                ? isClean(node.textValue())
-                : Double.isFinite(node.doubleValue())
+        return node.isString()
+                ? isClean(node.stringValue())
+                : (!node.isNumber() || Double.isFinite(node.doubleValue(Double.NaN)))
                         && node.propertyStream().allMatch(it -> isClean(it.getKey()))
                         && node.valueStream().allMatch(Ijson::isClean);
     }
@@ -99,16 +99,13 @@ public final class Ijson {
                         "The body is empty, or has a character or number that I-JSON forbids");
             }
             return root;
-        } catch (JsonProcessingException wrong) {
+        } catch (JacksonException wrong) {
             throw RequestError.of("notJSON", wrong.getOriginalMessage());
         }
     }
 
+    /** Escapes surrogates, which is the form of stored identities, whose octets make their state. */
     public static byte[] write(JsonNode value) {
-        try {
-            return MAPPER.writeValueAsBytes(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree can be written", e);
-        }
+        return MAPPER.writeValueAsBytes(value);
     }
 }

@@ -1,8 +1,5 @@
 package io.culver.jmap.core;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.model.MailException;
 import io.culver.model.email.SetError;
 import io.culver.model.share.Effort;
@@ -14,6 +11,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Makes the calls of one request, in their order. RFC 8620 §3.3, §3.4
@@ -36,13 +36,13 @@ public record Invocations(
         check(request);
         Map<String, Function<Given, JsonNode>> methods = new HashMap<>();
         for (JsonNode it : request.path("using")) {
-            chain.using.add(it.textValue());
+            chain.using.add(it.stringValue());
             methods.putAll(
-                    Optional.ofNullable(capabilities.get(it.textValue()))
+                    Optional.ofNullable(capabilities.get(it.stringValue()))
                             .orElseThrow(() ->
                                     RequestError.of(
                                             "unknownCapability",
-                                            "This server does not offer " + it.textValue())));
+                                            "This server does not offer " + it.stringValue())));
         }
         ObjectNode response = Ijson.object();
         ArrayNode responses = response.putArray("methodResponses");
@@ -91,21 +91,21 @@ public record Invocations(
         JsonNode using = request.path("using");
         JsonNode calls = request.path("methodCalls");
         JsonNode created = request.path("createdIds");
-        if (!using.isArray() || !using.valueStream().allMatch(JsonNode::isTextual)) {
+        if (!using.isArray() || !using.valueStream().allMatch(JsonNode::isString)) {
             throw RequestError.of("notRequest", "using must be an array of strings");
         }
         if (!calls.isArray()
                 || !calls.valueStream()
                         .allMatch(it ->
                                 it.size() == 3
-                                        && it.path(0).isTextual()
+                                        && it.path(0).isString()
                                         && it.path(1).isObject()
-                                        && it.path(2).isTextual())) {
+                                        && it.path(2).isString())) {
             throw RequestError.of(
                     "notRequest", "methodCalls must be an array of [name, arguments, id]");
         }
         if (request.hasNonNull("createdIds")
-                && !(created.isObject() && created.valueStream().allMatch(JsonNode::isTextual))) {
+                && !(created.isObject() && created.valueStream().allMatch(JsonNode::isString))) {
             throw RequestError.of("notRequest", "createdIds must be an object of ids");
         }
         if (calls.size() > JmapLimits.CALLS) {
@@ -117,7 +117,7 @@ public record Invocations(
             Map<String, Function<Given, JsonNode>> methods,
             JsonNode call,
             ResultReferences references) {
-        Function<Given, JsonNode> method = methods.get(call.path(0).textValue());
+        Function<Given, JsonNode> method = methods.get(call.path(0).stringValue());
         if (method == null) {
             throw new MethodError("unknownMethod", "No capability in using has this method");
         }
@@ -126,7 +126,7 @@ public record Invocations(
                     () ->
                             method.apply(
                                     new Given("arguments", references.resolve(call.path(1), room)));
-            boolean reads = READING.matcher(call.path(0).textValue()).matches();
+            boolean reads = READING.matcher(call.path(0).stringValue()).matches();
             return room.keep(reads ? () -> Effort.read(JmapLimits.COMPUTING, step) : step);
         } catch (SetError error) {
             throw new MethodError(error.type(), String.valueOf(error.getMessage()));

@@ -1,11 +1,11 @@
 package io.culver.jmap.core;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.util.Map;
 import java.util.function.Supplier;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Ends one call; the following ones are still made. RFC 8620 §3.6.2 */
 public final class MethodError extends RuntimeException {

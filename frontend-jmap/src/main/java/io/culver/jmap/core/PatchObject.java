@@ -1,13 +1,13 @@
 package io.culver.jmap.core;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.model.email.SetError;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The changes of one object, by their paths. RFC 8620 §5.3 */
 public record PatchObject(Map<List<String>, Given> values) {

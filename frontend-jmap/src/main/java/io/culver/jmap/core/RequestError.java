@@ -1,7 +1,7 @@
 package io.culver.jmap.core;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.http.web.Response;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Refuses a whole request. RFC 8620 §3.6.1 */
 public final class RequestError extends RuntimeException {

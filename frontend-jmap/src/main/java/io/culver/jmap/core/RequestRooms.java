@@ -1,6 +1,5 @@
 package io.culver.jmap.core;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.culver.model.AccountId;
@@ -10,6 +9,7 @@ import io.culver.model.share.Effort;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /** Bounds the requests of each user, and the heap that all take. Thread-safe. */
 public final class RequestRooms {
@@ -106,7 +106,7 @@ public final class RequestRooms {
 
         /** Counts a value, and each value that it has several times as often. */
         public <T extends JsonNode> T take(T value) {
-            take(NODE_OCTETS + (value.isTextual() ? (long) value.textValue().length() : 0));
+            take(NODE_OCTETS + (value.isString() ? (long) value.stringValue().length() : 0));
             value.properties().forEach(it -> take(it.getKey().length()));
             value.forEach(this::take);
             return value;

@@ -1,10 +1,10 @@
 package io.culver.jmap.core;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Replaces references by the results of earlier calls. RFC 8620 §3.7 */
 record ResultReferences(ArrayNode responses) {
@@ -33,8 +33,8 @@ record ResultReferences(ArrayNode responses) {
                         .findFirst()
                         .filter(it -> it.path(0).equals(reference.path("name")))
                         .orElseThrow(() -> failure("No earlier response has this id and name"));
-        String path = reference.path("path").asText();
-        if (!reference.path("path").isTextual()
+        String path = reference.path("path").asString("");
+        if (!reference.path("path").isString()
                 || !(path.isEmpty() || path.startsWith("/"))
                 || path.chars().filter(it -> it == '/').count() > JmapLimits.DEPTH) {
             throw failure("The path is no JSON Pointer");

@@ -1,7 +1,5 @@
 package io.culver.jmap.core;
 
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.model.MailException;
 import io.culver.model.email.EmailLimits;
 import io.culver.model.email.SetError;
@@ -13,6 +11,8 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The objects of one call that changes something, and the result of each. RFC 8620 §5.3 */
 public final class SetCall {

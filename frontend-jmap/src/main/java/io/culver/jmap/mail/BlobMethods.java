@@ -1,7 +1,5 @@
 package io.culver.jmap.mail;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.imap.store.AccountEmails;
 import io.culver.jmap.compose.ImportedMessage;
 import io.culver.jmap.core.Given;
@@ -19,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code Blob/copy} and {@code Email/parse}. */
 public final class BlobMethods {

@@ -1,6 +1,5 @@
 package io.culver.jmap.mail;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.MethodError;
 import io.culver.jmap.message.EmailKeywords;
@@ -23,6 +22,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** {@code Email/query} and {@code Email/queryChanges}. RFC 8621 §4.4, §4.5 */
 final class EmailQueries {

@@ -1,9 +1,5 @@
 package io.culver.jmap.mail;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.culver.imap.store.EmailChanges;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
@@ -28,6 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** {@code Email/set}. All updates and destructions are one call to the node. RFC 8621 §4.6 */
 final class EmailSet {
@@ -162,7 +162,7 @@ final class EmailSet {
             if (path.size() > 2) {
                 throw PatchObject.invalid(value.name() + " is not inside an object");
             }
-            var key = new Given(value.name(), TextNode.valueOf(path.getLast()));
+            var key = new Given(value.name(), StringNode.valueOf(path.getLast()));
             if (isRemoval(value)) {
                 new WrongProperties()
                         .read(key, member)
@@ -186,7 +186,7 @@ final class EmailSet {
         present.forEach(EmailSet::requireTrue);
         return present.stream()
                 .map(entry ->
-                        new Given("each key of " + set.name(), TextNode.valueOf(entry.name())))
+                        new Given("each key of " + set.name(), StringNode.valueOf(entry.name())))
                 .map(member)
                 .collect(Collectors.toSet());
     }
@@ -197,7 +197,7 @@ final class EmailSet {
     }
 
     private static void requireTrue(Given value) {
-        if (!value.json().booleanValue()) {
+        if (!value.json().booleanValue(false)) {
             throw value.invalid("true");
         }
     }

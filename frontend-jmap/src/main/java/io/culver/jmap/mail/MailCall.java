@@ -1,7 +1,5 @@
 package io.culver.jmap.mail;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.imap.store.AccountEmails;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
@@ -25,6 +23,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** One call for one account, with what the standard methods have in common. RFC 8620 §5 */
 public record MailCall(Given arguments, AccountEmails account, ApiRequest request) {
@@ -141,7 +141,7 @@ public record MailCall(Given arguments, AccountEmails account, ApiRequest reques
 
     public ObjectNode got(ObjectNode response, Stream<ObjectNode> objects) {
         Map<String, ObjectNode> found = new LinkedHashMap<>();
-        objects.forEachOrdered(it -> found.put(it.path("id").textValue(), it));
+        objects.forEachOrdered(it -> found.put(it.path("id").stringValue(), it));
 
         ArrayNode list = response.putArray("list");
         ArrayNode notFound = response.putArray("notFound");

@@ -1,7 +1,5 @@
 package io.culver.jmap.mail;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Ijson;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxId;
@@ -20,6 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Mailboxes as JSON, and {@code Mailbox/get}. RFC 8621 §2 */
 final class MailboxObjects {

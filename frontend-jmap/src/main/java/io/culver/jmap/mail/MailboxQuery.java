@@ -1,9 +1,5 @@
 package io.culver.jmap.mail;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.MethodError;
 import io.culver.mime.UnicodeCasemap;
@@ -23,6 +19,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * {@code Mailbox/query} and {@code Mailbox/queryChanges}, on the list of all mailboxes. For one
@@ -50,12 +50,12 @@ final class MailboxQuery {
         return switch (given.name()) {
             case "parentId", "role" -> {
                 JsonNode wanted =
-                        given.json().isNull() ? given.json() : TextNode.valueOf(given.text());
+                        given.json().isNull() ? given.json() : StringNode.valueOf(given.text());
                 yield it -> it.path(given.name()).equals(wanted);
             }
             case "name" -> {
                 String wanted = UnicodeCasemap.fold(given.text());
-                yield it -> UnicodeCasemap.fold(it.path("name").textValue()).contains(wanted);
+                yield it -> UnicodeCasemap.fold(it.path("name").stringValue()).contains(wanted);
             }
             case "hasAnyRole" -> it -> it.hasNonNull("role") == given.bool();
             case "isSubscribed" -> it -> it.path("isSubscribed").booleanValue() == given.bool();
@@ -68,7 +68,7 @@ final class MailboxQuery {
                 switch (comparator.get("property").text()) {
                     case "name" ->
                             Comparator.comparing(
-                                    it -> UnicodeCasemap.key(it.path("name").textValue()),
+                                    it -> UnicodeCasemap.key(it.path("name").stringValue()),
                                     Arrays::compareUnsigned);
                     case "sortOrder" ->
                             Comparator.comparingInt(it -> it.path("sortOrder").intValue());
@@ -80,7 +80,7 @@ final class MailboxQuery {
     }
 
     private static String id(JsonNode mailbox) {
-        return mailbox.path("id").textValue();
+        return mailbox.path("id").stringValue();
     }
 
     private List<String> result(List<ObjectNode> all) {

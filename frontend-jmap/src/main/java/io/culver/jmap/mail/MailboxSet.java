@@ -1,7 +1,5 @@
 package io.culver.jmap.mail;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.imap.store.EmailChanges;
 import io.culver.jmap.core.Given;
@@ -24,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code Mailbox/set}. What is refused is tried again while other edits succeed, so their order
@@ -105,7 +105,7 @@ final class MailboxSet {
         return call.room()
                 .keep(() -> Ijson.array(MailboxObjects.all(call, withCounts).stream()))
                 .valueStream()
-                .collect(Collectors.toMap(it -> it.path("id").asText(), ObjectNode.class::cast));
+                .collect(Collectors.toMap(it -> it.path("id").asString(), ObjectNode.class::cast));
     }
 
     /**

@@ -1,7 +1,5 @@
 package io.culver.jmap.message;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.RequestRooms;
 import io.culver.mime.BodyLists;
@@ -20,6 +18,8 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The texts that a call requests. RFC 8621 §4.2

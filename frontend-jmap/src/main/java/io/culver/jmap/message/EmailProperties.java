@@ -1,11 +1,5 @@
 package io.culver.jmap.message;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.RequestRooms;
@@ -18,6 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.LongNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** The requested properties of emails. RFC 8621 §4.1, §4.2 */
 public final class EmailProperties {
@@ -73,14 +73,14 @@ public final class EmailProperties {
 
     private Function<ReadEmail, JsonNode> property(String name) {
         return switch (name) {
-            case "id" -> stored(it -> TextNode.valueOf(ObjectIds.of(it.id())));
-            case "blobId" -> it -> TextNode.valueOf(it.blobId());
-            case "threadId" -> stored(it -> TextNode.valueOf(ObjectIds.of(it.thread())));
+            case "id" -> stored(it -> StringNode.valueOf(ObjectIds.of(it.id())));
+            case "blobId" -> it -> StringNode.valueOf(it.blobId());
+            case "threadId" -> stored(it -> StringNode.valueOf(ObjectIds.of(it.thread())));
             case "mailboxIds" -> stored(it -> set(it.mailboxes().stream().map(ObjectIds::of)));
             case "keywords" -> stored(it -> set(EmailKeywords.of(it.keywords())));
             case "size" -> it -> LongNode.valueOf(it.messageSize());
             case "receivedAt" ->
-                    stored(it -> TextNode.valueOf(Instant.ofEpochSecond(it.received()).toString()));
+                    stored(it -> StringNode.valueOf(Instant.ofEpochSecond(it.received()).toString()));
             case "preview" -> it -> Ijson.text(Optional.of(it.preview()));
             case "hasAttachment" -> it -> BooleanNode.valueOf(Attachments.areIn(it.structure()));
             case "bodyStructure" -> it -> parts.of(it, it.structure());

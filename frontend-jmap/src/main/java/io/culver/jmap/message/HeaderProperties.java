@@ -1,13 +1,13 @@
 package io.culver.jmap.message;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.RequestRooms;
 import io.culver.mime.ListedFields;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
 
 /** The properties that come from the header of a message or a part. RFC 8621 §4.1.3 */
 final class HeaderProperties {

@@ -1,7 +1,5 @@
 package io.culver.jmap.message;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.RequestRooms;
 import io.culver.mime.CaseFolding;
@@ -26,6 +24,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Marks the texts of a filter in the subject and the body of an email. The index also finds links
@@ -111,7 +111,7 @@ public final class Snippets {
         JsonNode subject =
                 HeaderProperties.of("header:Subject:asText", room)
                         .apply(email.header(email.structure(), room));
-        return Optional.ofNullable(subject.textValue())
+        return subject.stringValueOpt()
                 .filter(text -> !marks(text, texts).isEmpty())
                 .map(text -> marked(text, marks(text, texts), Integer.MAX_VALUE));
     }

@@ -1,7 +1,5 @@
 package io.culver.jmap.user;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.MethodError;
 import io.culver.jmap.core.SetCall;
@@ -25,13 +23,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** All objects of a type that has few, and the standard methods on them. RFC 8620 §5 */
 public record FewObjects(List<ObjectNode> all, HashedState hashed) {
     public static final FewObjects NONE = new FewObjects(List.of(), HashedState.EMPTY);
 
     private static String id(JsonNode object) {
-        return object.path("id").asText();
+        return object.path("id").asString();
     }
 
     Optional<ObjectNode> find(String id) {
@@ -99,9 +99,9 @@ public record FewObjects(List<ObjectNode> all, HashedState hashed) {
                         "unsupportedSort", "This type cannot be sorted by " + property);
             }
             Comparator<JsonNode> next =
-                    Comparator.<JsonNode>comparingLong(object -> object.path(property).longValue())
+                    Comparator.<JsonNode>comparingLong(object -> object.path(property).longValue(0))
                             .thenComparing(
-                                    object -> UnicodeCasemap.key(object.path(property).asText()),
+                                    object -> UnicodeCasemap.key(object.path(property).asString()),
                                     Arrays::compareUnsigned);
             order = order.thenComparing(MailCall.isReverse(it) ? next.reversed() : next);
         }

@@ -1,8 +1,5 @@
 package io.culver.jmap.user;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.imap.store.Account;
 import io.culver.jmap.core.Given;
@@ -22,6 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The methods on {@link SenderIdentity}. RFC 8621 §6 */
 public final class Identities {
@@ -43,7 +43,7 @@ public final class Identities {
                 SenderIdentity.all(
                         addresses,
                         account.metadata(Optional.empty()),
-                        it -> read(it).path("email").asText());
+                        it -> read(it).path("email").asString(""));
     }
 
     /** SETMETADATA can store any value. */
@@ -122,7 +122,7 @@ public final class Identities {
                                             String.valueOf(
                                                     call.request().server().random().nextLong())),
                                     address,
-                                    it.json().<ObjectNode>deepCopy().without("email"))),
+                                    it.json().asObject().deepCopy().without("email"))),
                     it.json());
         });
         results.updateEach((id, patch) -> {
@@ -130,7 +130,7 @@ public final class Identities {
             store(
                     identity(
                             id,
-                            old.path("email").asText(),
+                            old.path("email").asString(),
                             old.deepCopy()
                                     .retain(MUTABLE.split(" ", -1))
                                     .setAll(patch.differences(old))));
@@ -155,7 +155,7 @@ public final class Identities {
 
     @CanIgnoreReturnValue
     private ObjectNode store(ObjectNode identity) {
-        String id = identity.path("id").asText();
+        String id = identity.path("id").asString();
         if (all.values().stream()
                         .filter(it -> it.stored().size() > 0 && !it.id().equals(id))
                         .count()
@@ -166,7 +166,7 @@ public final class Identities {
         Octets stored =
                 Octets.wrap(Ijson.write(identity.deepCopy().without(List.of("id", "mayDelete"))));
         write(id, Optional.of(stored));
-        all.put(id, new SenderIdentity(id, identity.path("email").asText(), stored));
+        all.put(id, new SenderIdentity(id, identity.path("email").asString(), stored));
         return identity;
     }
 

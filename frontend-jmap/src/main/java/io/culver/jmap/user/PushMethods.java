@@ -1,8 +1,5 @@
 package io.culver.jmap.user;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.MethodError;
@@ -18,6 +15,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code PushSubscription/get} and {@code /set}, which have neither an account nor a state. RFC
@@ -106,7 +106,7 @@ public record PushMethods(ApiRequest request) {
             Given it, WrongProperties wrong, Optional<PushSubscription.Target> target) {
         var terms =
                 new PushSubscription(
-                        it.json().path("id").asText(),
+                        it.json().path("id").asString(""),
                         wrong.read(it.get("deviceClientId"), Given::text).orElse(""),
                         wrong.find(it, "verificationCode", Given::id).orElse(""),
                         wrong.find(it, "expires", Given::utcDate).orElse(Instant.MAX),

@@ -1,7 +1,5 @@
 package io.culver.jmap.user;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.imap.store.Account;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
@@ -18,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The capability for quotas: one object for each resource that has a limit. RFC 9425 */
 public final class Quotas {
@@ -80,13 +80,13 @@ public final class Quotas {
         return switch (given.name()) {
             case "name" -> quota -> nameContains(quota, given.text());
             case "scope", "resourceType" ->
-                    quota -> quota.path(given.name()).asText().equals(given.text());
-            case "type" -> quota -> quota.path("types").path(0).asText().equals(given.text());
+                    quota -> quota.path(given.name()).asString().equals(given.text());
+            case "type" -> quota -> quota.path("types").path(0).asString().equals(given.text());
             default -> throw FilterTree.unsupported("There is no condition " + given.name());
         };
     }
 
     private static boolean nameContains(JsonNode quota, String text) {
-        return quota.path("name").asText().contains(text.toLowerCase(Locale.ROOT));
+        return quota.path("name").asString().contains(text.toLowerCase(Locale.ROOT));
     }
 }

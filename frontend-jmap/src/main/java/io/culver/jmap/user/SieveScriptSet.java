@@ -1,7 +1,5 @@
 package io.culver.jmap.user;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.imap.store.Account;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.PatchObject;
@@ -21,6 +19,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One call of {@code SieveScript/set}. It changes the annotations as ManageSieve does, so the
@@ -123,7 +123,7 @@ final class SieveScriptSet {
     private ObjectNode reported(ScriptName name, SetCall results) {
         String id = Objects.requireNonNull(scripts.ids().get(name));
         for (JsonNode it : results.response().path("created")) {
-            if (it instanceof ObjectNode created && it.path("id").asText().equals(id)) {
+            if (it instanceof ObjectNode created && it.path("id").asString().equals(id)) {
                 return created;
             }
         }

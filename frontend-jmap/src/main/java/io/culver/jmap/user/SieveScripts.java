@@ -1,7 +1,5 @@
 package io.culver.jmap.user;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.SetCall;
@@ -22,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The capability for the Sieve scripts that ManageSieve has, too. RFC 9661 */
 public final class SieveScripts {
@@ -83,7 +83,7 @@ public final class SieveScripts {
         return switch (given.name()) {
             case "name" -> {
                 String wanted = UnicodeCasemap.fold(given.text());
-                yield it -> UnicodeCasemap.fold(it.path("name").asText()).contains(wanted);
+                yield it -> UnicodeCasemap.fold(it.path("name").asString()).contains(wanted);
             }
             case "isActive" -> {
                 boolean wanted = given.bool();

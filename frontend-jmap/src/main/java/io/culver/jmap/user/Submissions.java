@@ -1,7 +1,5 @@
 package io.culver.jmap.user;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.SetCall;
@@ -22,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The capability for sending. A submission is destroyed as soon as the relay has its message. RFC
@@ -90,7 +90,7 @@ public final class Submissions {
         try {
             results.createEach(it -> {
                 ObjectNode sent = send(call, identities, it);
-                String email = sent.path("emailId").asText();
+                String email = sent.path("emailId").asString();
                 updates.stream()
                         .filter(patch -> patch.name().equals("#" + it.name()))
                         .forEach(patch ->
@@ -140,7 +140,7 @@ public final class Submissions {
                             .submit(
                                     request.sendingAccount(call.arguments()),
                                     call.account().storedId(email.orElseThrow().id()),
-                                    identity.orElseThrow().path("email").asText(),
+                                    identity.orElseThrow().path("email").asString(),
                                     envelope);
         } catch (MailException failure) {
             throw failure.error() == MailError.OUTCOME_UNKNOWN

@@ -1,7 +1,5 @@
 package io.culver.jmap.user;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.imap.store.UserServices;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The capability for the vacation response. An account has exactly one, which the console calls the

@@ -139,7 +139,7 @@ final class MailScenes {
                 "row",
                 World.parse(world.run(node, "timeline show {account:$ada}"))
                         .at("/rows/0/id")
-                        .asText());
+                        .asString());
     }
 
     /** As the command does it. */

@@ -2,7 +2,6 @@ package io.culver.node.cut;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.accounts.source.oidc.OpenIdConfig;
@@ -25,6 +24,7 @@ import no.nav.security.mock.oauth2.http.NettyWrapper;
 import no.nav.security.mock.oauth2.token.DefaultOAuth2TokenCallback;
 import no.nav.security.mock.oauth2.token.OAuth2TokenProvider;
 import okhttp3.HttpUrl;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An OpenID provider that takes each browser for Bob. It runs from its first use to the end of the
@@ -86,14 +86,14 @@ final class SignOn {
     /** As a browser does it. A code works once, so a repetition begins anew. */
     static void logIn(World world, CutNode node) {
         JsonNode begun = World.parse(world.run(node, "nobody: console sso-begin"));
-        HttpUrl back = assertDoesNotThrow(() -> redirection(begun.path("address").asText()));
+        HttpUrl back = assertDoesNotThrow(() -> redirection(begun.path("address").asString()));
         world.run(
                 node,
                 "nobody: console sso-end {code:'%s', state:'%s', verifier:'%s'}"
                         .formatted(
                                 back.queryParameter("code"),
                                 back.queryParameter("state"),
-                                begun.path("verifier").asText()));
+                                begun.path("verifier").asString()));
     }
 
     private static HttpUrl redirection(String address) throws IOException {

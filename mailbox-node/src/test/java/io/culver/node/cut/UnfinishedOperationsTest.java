@@ -37,13 +37,13 @@ class UnfinishedOperationsTest extends WorldFixture {
     private String unfinished(String name) {
         return result("account show {account:%s}".formatted(name))
                 .at("/unfinished/operation")
-                .asText();
+                .asString();
     }
 
     private String difference(String name) {
         return result("account verify {account:%s}".formatted(name))
                 .at("/examples/0/text")
-                .asText();
+                .asString();
     }
 
     private Map<String, String> accounts() {

@@ -4,9 +4,6 @@ import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.Deletion;
@@ -67,6 +64,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Two mailbox nodes on one store, and a second installation if a scene needs one. Ada has mail, a
@@ -81,7 +81,7 @@ final class World implements AutoCloseable {
     private static final JsonMapper JSON =
             JsonMapper.builder()
                     .enable(
-                            JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES,
+                            JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES,
                             JsonReadFeature.ALLOW_SINGLE_QUOTES)
                     .build();
     private static final Pattern LINE = Pattern.compile("(?:(\\S+): )?([a-z -]+?) *(\\{.*)?");
@@ -260,7 +260,7 @@ final class World implements AutoCloseable {
         if (!isPrepared) {
             parse(results.getLast()).properties().stream()
                     .filter(it -> it.getValue().isValueNode())
-                    .forEach(it -> values.put(it.getKey(), it.getValue().asText()));
+                    .forEach(it -> values.put(it.getKey(), it.getValue().asString()));
         }
         return results.getLast();
     }

@@ -1,8 +1,5 @@
 package io.culver.perf.jmap;
 
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +13,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A user's client of any JMAP server, without TLS. Calls are JSON with bare names and single
@@ -26,7 +27,7 @@ public final class JmapClient {
             JsonMapper.builder()
                     .enable(
                             JsonReadFeature.ALLOW_SINGLE_QUOTES,
-                            JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+                            JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
                     .build();
     private static final String MAIL = "urn:ietf:params:jmap:mail";
     private final String authorization;
@@ -41,9 +42,9 @@ public final class JmapClient {
         this.patience = patience;
         authorization = basic(user, password);
         URI address = URI.create("http://127.0.0.1:" + server.getPort() + "/.well-known/jmap");
-        JsonNode session = JSON.readTree(read(open(address)));
-        api = address.resolve(session.path("apiUrl").asText());
-        account = session.path("primaryAccounts").path(MAIL).asText();
+        JsonNode session = parse(read(open(address)));
+        api = address.resolve(session.path("apiUrl").asString());
+        account = session.path("primaryAccounts").path(MAIL).asString();
     }
 
     static String basic(String user, String password) {
@@ -64,6 +65,15 @@ public final class JmapClient {
     private static byte[] read(HttpURLConnection http) throws IOException {
         try (InputStream body = http.getInputStream()) {
             return body.readAllBytes();
+        }
+    }
+
+    /** A server that is killed can cut its response, which is a failure of the connection. */
+    private static JsonNode parse(byte[] response) throws IOException {
+        try {
+            return JSON.readTree(response);
+        } catch (JacksonException e) {
+            throw new IOException(e);
         }
     }
 
@@ -111,7 +121,7 @@ public final class JmapClient {
         }
         byte[] response = read(http);
         nanos = System.nanoTime() - begun;
-        return JSON.readTree(response)
+        return parse(response)
                 .path("methodResponses")
                 .valueStream()
                 .map(it -> it.path(1))

@@ -1,6 +1,5 @@
 package io.culver.perf.jmap;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** The requests of a mail program for one server's INBOX. Each result is checked. */
 final class MailScreens {

@@ -1,6 +1,5 @@
 package io.culver.perf.shapes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /** Requests of JMAP, the API and the console. */
 final class HttpShapes {
@@ -189,7 +189,7 @@ final class HttpShapes {
                 visitor.jmap("Mailbox/query", Map.of("filter", Map.of("role", "inbox")))
                         .path("ids")
                         .path(0)
-                        .asText();
+                        .asString();
         Map<String, Object> email = new HashMap<>(properties);
         email.put("mailboxIds", Map.of(inbox, true));
         visitor.jmap("Email/set", Map.of("create", Map.of("a", email)));
@@ -276,7 +276,7 @@ final class HttpShapes {
         JsonNode email =
                 visitor.jmap(
                         "Email/get", Map.of("ids", ids(visitor), "properties", List.of("blobId")));
-        String part = email.path("list").path(0).path("blobId").asText() + "-1";
+        String part = email.path("list").path(0).path("blobId").asString() + "-1";
         for (int piece = 0; piece < count; piece++) {
             visitor.download(part, piece * 65_536 + "-" + (piece * 65_536 + 65_535));
         }

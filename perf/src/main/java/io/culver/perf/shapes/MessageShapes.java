@@ -1,12 +1,12 @@
 package io.culver.perf.shapes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Messages of a stranger. Each is delivered through a filter, indexed, read in each way, and sent
@@ -162,7 +162,7 @@ final class MessageShapes {
             throws IOException, InterruptedException {
         require(visitor.deliver(message), "250 ");
         visitor.imap("NOOP");
-        return visitor.jmap("Email/query", Map.of()).path("ids").path(0).asText();
+        return visitor.jmap("Email/query", Map.of()).path("ids").path(0).asString();
     }
 
     private static void deliverAndRead(Visitor visitor, String message)
@@ -187,12 +187,12 @@ final class MessageShapes {
                                 FORMS,
                                 "fetchAllBodyValues",
                                 true));
-        require(emails.path("list").path(0).path("id").asText(emails.toString()), id);
+        require(emails.path("list").path(0).path("id").asString(emails.toString()), id);
         visitor.jmap(
                 "SearchSnippet/get",
                 Map.of("emailIds", List.of(id), "filter", Map.of("text", "lottery")));
         String identity =
-                visitor.jmap("Identity/get", Map.of()).path("list").path(0).path("id").asText();
+                visitor.jmap("Identity/get", Map.of()).path("list").path(0).path("id").asString();
         visitor.jmap(
                 "EmailSubmission/set",
                 Map.of("create", Map.of("a", Map.of("emailId", id, "identityId", identity))));

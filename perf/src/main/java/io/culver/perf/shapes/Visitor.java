@@ -2,8 +2,6 @@ package io.culver.perf.shapes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.perf.server.RunningSite;
 import io.culver.perf.server.TestAccount;
@@ -26,6 +24,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * One user with a client of each protocol. It counts the octets that it exchanges, and fails if the
@@ -70,7 +70,7 @@ final class Visitor implements AutoCloseable {
                 JSON.readTree(send(jmapRequest("/.well-known/jmap"), 0))
                         .path("primaryAccounts")
                         .path(CAPABILITIES.get(1))
-                        .asText();
+                        .asString();
         page("/login", Map.of("name", USER, "password", TestAccount.PASSWORD));
     }
 

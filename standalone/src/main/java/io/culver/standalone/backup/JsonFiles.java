@@ -1,20 +1,21 @@
 package io.culver.standalone.backup;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.culver.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads and writes the files of a backup that are JSON. */
 final class JsonFiles {
-    private static final ObjectMapper JSON =
-            new ObjectMapper()
+    private static final JsonMapper JSON =
+            JsonMapper.builderWithJackson2Defaults()
                     .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-                    .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+                    .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
 
     private JsonFiles() {}
 
@@ -27,7 +28,7 @@ final class JsonFiles {
     static <T> T read(Path file, Class<T> type) throws IOException {
         try {
             return JSON.readValue(Files.readAllBytes(file), type);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw damaged(file, e);
         }
     }
@@ -35,12 +36,12 @@ final class JsonFiles {
     static JsonNode tree(Path file) throws IOException {
         try {
             return JSON.readTree(Files.readAllBytes(file));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw damaged(file, e);
         }
     }
 
-    private static BackupException damaged(Path file, JsonProcessingException e) {
+    private static BackupException damaged(Path file, JacksonException e) {
         return new BackupException("%s is damaged: %s", file, e.getOriginalMessage());
     }
 }

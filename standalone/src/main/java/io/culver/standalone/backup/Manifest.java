@@ -83,7 +83,7 @@ record Manifest(
                     "%s is no finished backup of a cluster: it has no %s", backup, FILE);
         }
         Path file = backup.resolve(FILE);
-        if (JsonFiles.tree(file).path("format").asInt() > SHARED_FORMAT) {
+        if (JsonFiles.tree(file).path("format").asInt(0) > SHARED_FORMAT) {
             throw newer(backup);
         }
         Manifest manifest = JsonFiles.read(file, Manifest.class);

@@ -1,6 +1,5 @@
 package io.culver.standalone.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.file.DurableFiles;
 import io.culver.model.Sha256;
 import java.io.IOException;
@@ -24,6 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The copy of one node's snapshots: their directories as the node has them, and the list of their
@@ -96,7 +96,7 @@ final class NodeCopy {
     Manifest.Copy checkPresence() throws IOException {
         for (String table : plan.tables().keySet()) {
             for (JsonNode data : snapshotManifest(table).path("files")) {
-                String sstable = plan.snapshot(table) + "/" + data.asText().replace(DATA, "");
+                String sstable = plan.snapshot(table) + "/" + data.asString("").replace(DATA, "");
                 checkComponents(sstable);
             }
         }
@@ -158,7 +158,7 @@ final class NodeCopy {
 
     /** When the node began its snapshot of a table. */
     Instant taken(String table) throws IOException {
-        return Instant.parse(snapshotManifest(table).path("created_at").asText());
+        return Instant.parse(snapshotManifest(table).path("created_at").asString(""));
     }
 
     /** The paths of all files below the copy's directory. */

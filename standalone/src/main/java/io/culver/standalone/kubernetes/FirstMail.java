@@ -1,6 +1,5 @@
 package io.culver.standalone.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What {@code helm test} runs: delivers, reads and searches a message in an account that it then
@@ -60,7 +60,7 @@ public final class FirstMail {
         for (JsonNode pod : pods(api).path("items")) {
             if (pod.at("/status/containerStatuses/0/ready").asBoolean()
                     && !pod.path("metadata").has("deletionTimestamp")) {
-                return pod.at("/metadata/name").asText();
+                return pod.at("/metadata/name").asString();
             }
         }
         throw new IOException("no mailbox pod is ready");

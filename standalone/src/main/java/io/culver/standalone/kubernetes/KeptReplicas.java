@@ -1,8 +1,5 @@
 package io.culver.standalone.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -11,6 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Keeps the pods of each role when its autoscaler is added or removed. Kubernetes sets {@code
@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 public final class KeptReplicas {
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
     private static final int ATTEMPTS = 10;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private KeptReplicas() {}
 
@@ -135,7 +134,7 @@ public final class KeptReplicas {
         }
         if (copy.at("/metadata/annotations") instanceof ObjectNode annotations
                 && annotations.has(LAST_APPLIED)) {
-            JsonNode applied = JSON.readTree(annotations.path(LAST_APPLIED).asText());
+            JsonNode applied = KubernetesApi.parse(annotations.path(LAST_APPLIED).asString());
             if (applied.path("spec").has("replicas")) {
                 removeField(applied, "spec", "replicas");
                 annotations.put(LAST_APPLIED, applied.toString());

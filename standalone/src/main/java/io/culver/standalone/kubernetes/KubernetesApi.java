@@ -1,7 +1,5 @@
 package io.culver.standalone.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -28,6 +26,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The few calls of the Kubernetes API that hooks need, in one namespace. A client library would be
@@ -122,7 +123,16 @@ record KubernetesApi(HttpClient client, String namespace, String token) {
             throw new IOException(
                     "Kubernetes answers " + response.statusCode() + ": " + response.body());
         }
-        return JSON.readTree(response.body());
+        return parse(response.body());
+    }
+
+    /** Fails as a call does, so that it is repeated or reported like one. */
+    static JsonNode parse(String json) throws IOException {
+        try {
+            return JSON.readTree(json);
+        } catch (JacksonException e) {
+            throw new IOException("Kubernetes returns invalid JSON: " + e.getOriginalMessage(), e);
+        }
     }
 
     /**
@@ -148,9 +158,9 @@ record KubernetesApi(HttpClient client, String namespace, String token) {
         } catch (CompletionException e) {
             throw new IOException("cannot run a command in " + pod + ": " + e.getCause(), e);
         }
-        if (!JSON.readTree(streams.text(Streams.STATUS))
+        if (!parse(streams.text(Streams.STATUS))
                 .path("status")
-                .asText()
+                .asString()
                 .equals("Success")) {
             throw new IOException(
                     "a command in " + pod + " has failed: " + streams.text(Streams.ERRORS));

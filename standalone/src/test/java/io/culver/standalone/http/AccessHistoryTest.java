@@ -109,7 +109,7 @@ class AccessHistoryTest extends JmapFixture {
                 List.of(),
                 api.call(root, "account access-history", "account", ada.name())
                         .ok()
-                        .findValuesAsText("detail"));
+                        .findValuesAsString("detail"));
     }
 
     @Test
@@ -263,7 +263,7 @@ class AccessHistoryTest extends JmapFixture {
                 api.call(token, "timeline show", "account", ada.name())
                         .ok()
                         .at("/rows/0/id")
-                        .asText();
+                        .asString();
 
         api.awaited(token, api.call(token, "timeline undo", "account", ada.name(), "row", row))
                 .ok();

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.page.Pages;
 import io.culver.model.LoginName;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** An administrator's day. Each test has a domain of its own, with Eve and her administrator. */
 @Tag("slow")
@@ -155,7 +155,7 @@ class AdministratorPagesTest extends JmapFixture {
                 "Firm 2");
         assertSays(note.send(provider, Map.of("subject", "Gone")), "The note is on", "Away 2");
         assertEquals(
-                "2999-01-02T13:30:00Z", as("absence show", "account", eve).path("until").asText());
+                "2999-01-02T13:30:00Z", as("absence show", "account", eve).path("until").asString());
     }
 
     @Test
@@ -207,12 +207,12 @@ class AdministratorPagesTest extends JmapFixture {
 
         JsonNode first = as("account deleted", "limit", 1);
         assertEquals(
-                Instant.parse(first.at("/accounts/0/deleted").asText()).plus(Duration.ofDays(3)),
-                Instant.parse(first.at("/accounts/0/keptUntil").asText()));
+                Instant.parse(first.at("/accounts/0/deleted").asString()).plus(Duration.ofDays(3)),
+                Instant.parse(first.at("/accounts/0/keptUntil").asString()));
         assertEquals(
                 List.of(ada.name()),
-                as("account deleted", "limit", 1, "after", first.path("next").asText())
-                        .findValuesAsText("account"));
+                as("account deleted", "limit", 1, "after", first.path("next").asString())
+                        .findValuesAsString("account"));
 
         Answer page = own.get("/accounts/undelete");
         assertSays(page, "can be restored until", "Another account has this name now");

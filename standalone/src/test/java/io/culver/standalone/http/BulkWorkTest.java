@@ -221,6 +221,6 @@ class BulkWorkTest {
                 "先日の<mark>請求 書</mark>です",
                 user.call("SearchSnippet/get", filter + ", emailIds: ['" + id + "']")
                         .at("/list/0/preview")
-                        .asText());
+                        .asString());
     }
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.net.LmtpClient;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** An export is complete or names its gaps, and has nothing beyond what was asked for. */
 class CompleteEvidenceTest extends JmapFixture {
@@ -59,7 +59,7 @@ class CompleteEvidenceTest extends JmapFixture {
 
     /** The texts of all files. */
     private String export(String criterion, String... values) throws IOException {
-        String file = run("hold export", criterion, values).findPath("file").asText();
+        String file = run("hold export", criterion, values).findPath("file").asString();
         var request = api.request(officer, "/api/v1/file/download?file=" + file);
         var all = new StringBuilder();
         try (var zip =
@@ -137,7 +137,7 @@ class CompleteEvidenceTest extends JmapFixture {
                 List.of(matter),
                 api.call(officer, "hold list", "account", ada.name())
                         .ok()
-                        .findValuesAsText("matter"));
+                        .findValuesAsString("matter"));
     }
 
     @Test

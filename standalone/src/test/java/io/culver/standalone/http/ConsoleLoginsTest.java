@@ -63,7 +63,7 @@ class ConsoleLoginsTest {
                                 List.of("links"))
                         .ok()
                         .get("token")
-                        .asText();
+                        .asString();
     }
 
     @AfterAll
@@ -80,7 +80,7 @@ class ConsoleLoginsTest {
         return api.call(panel, "account login-link", "account", account)
                 .ok()
                 .get("link")
-                .asText()
+                .asString()
                 .replace("https://mail.example", "");
     }
 
@@ -124,7 +124,7 @@ class ConsoleLoginsTest {
 
     private String logInByLink(String maker, String account) {
         String link =
-                api.call(maker, "account login-link", "account", account).ok().get("link").asText();
+                api.call(maker, "account login-link", "account", account).ok().get("link").asString();
         return TextForms.format(
                 api.run(new UseLoginLink(Secret.of(link.replaceFirst(".*=", "")))).token());
     }
@@ -176,7 +176,7 @@ class ConsoleLoginsTest {
                 api.call(root, "administrator add", "name", "maker", "rights", List.of("links"))
                         .ok()
                         .get("token")
-                        .asText();
+                        .asString();
         String login = logInByLink(maker, cy);
         api.call(login, "absence set", "account", cy, "state", "on", "text", "Away").ok();
         api.call(
@@ -271,7 +271,7 @@ class ConsoleLoginsTest {
                 api.call(root, "second-factor recovery-codes", "account", sam)
                         .ok()
                         .at("/codes/3")
-                        .asText();
+                        .asString();
         assertEquals(
                 403,
                 browser.post("/login", "name", sam, "password", "wrong", "code", code).status());

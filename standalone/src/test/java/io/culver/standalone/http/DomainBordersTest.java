@@ -66,7 +66,7 @@ class DomainBordersTest {
         assertFalse(
                 api.call(ofA, "task list")
                         .ok()
-                        .findValuesAsText("task")
+                        .findValuesAsString("task")
                         .contains(String.valueOf(task)));
     }
 
@@ -115,7 +115,7 @@ class DomainBordersTest {
                     api.call(ofA, "account add", "account", name, "none", true)
                             .json()
                             .path("detail")
-                            .asText());
+                            .asString());
         }
     }
 

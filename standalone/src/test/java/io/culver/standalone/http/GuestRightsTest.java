@@ -151,7 +151,7 @@ class GuestRightsTest extends JmapFixture {
                                 "")
                         .ok()
                         .path("warning")
-                        .asText());
+                        .asString());
         assertEquals("OK DELETEACL completed", status(ada, "DELETEACL Team/Below " + bob.name()));
     }
 
@@ -261,7 +261,7 @@ class GuestRightsTest extends JmapFixture {
                                                 + "\" \"Away\";")
                                 .ok()
                                 .path("warning")
-                                .asText("");
+                                .asString("");
         assertTrue(warning.apply(bob.name()).startsWith("The user may not send as " + bob.name()));
         assertEquals("", warning.apply(alias(ada)));
     }

@@ -142,7 +142,7 @@ class HoldExportTest {
                         .ok()
                         .path("result")
                         .path("file")
-                        .asText();
+                        .asString();
 
         for (String other : List.of(root, deputy)) {
             assertEquals(404, api.call(other, "task show", "task", task).status());

@@ -128,7 +128,7 @@ class HttpApiTest {
                 api.call(token, "account show", "account", "A+B@xn--tda.example")
                         .ok()
                         .get("account")
-                        .asText());
+                        .asString());
     }
 
     @ParameterizedTest
@@ -149,21 +149,21 @@ class HttpApiTest {
         Answer answer = api.post(token, "account/alias", body);
 
         assertProblem(400, "INVALID", answer);
-        assertTrue(answer.json().get("detail").asText().contains(detail), answer.body());
-        assertEquals(pointer, answer.json().at("/errors/0/pointer").asText());
+        assertTrue(answer.json().get("detail").asString().contains(detail), answer.body());
+        assertEquals(pointer, answer.json().at("/errors/0/pointer").asString());
     }
 
     @Test
     void refusesWrongRequests() {
         assertEquals(
                 "/limit",
-                get("/api/v1/account/list?limit=many").json().at("/errors/0/pointer").asText());
+                get("/api/v1/account/list?limit=many").json().at("/errors/0/pointer").asString());
         assertEquals(
                 "/limit",
-                get("/api/v1/account/list?limit=1001").json().at("/errors/0/pointer").asText());
+                get("/api/v1/account/list?limit=1001").json().at("/errors/0/pointer").asString());
         assertEquals(
                 "/colour",
-                get("/api/v1/account/list?colour=red").json().at("/errors/0/pointer").asText());
+                get("/api/v1/account/list?colour=red").json().at("/errors/0/pointer").asString());
         assertProblem(405, "WRONG_METHOD", get("/api/v1/account/disable?account=ada"));
         assertProblem(404, "NO_SUCH_ROUTE", get("/api/v1/account/freeze"));
         assertProblem(404, "NO_SUCH_ROUTE", api.post(token, "console/login", "{}"));
@@ -193,7 +193,7 @@ class HttpApiTest {
 
         assertEquals(
                 Set.of("2999-01-01T00:00:00Z"),
-                Set.copyOf(api.call(token, "administrator list").ok().findValuesAsText("expires")));
+                Set.copyOf(api.call(token, "administrator list").ok().findValuesAsString("expires")));
     }
 
     @Test
@@ -221,7 +221,7 @@ class HttpApiTest {
     @Test
     void endsATokenAtOnce() {
         String other = api.administrator("leaves", false, false);
-        assertEquals("leaves", api.call(other, "caller show").ok().get("name").asText());
+        assertEquals("leaves", api.call(other, "caller show").ok().get("name").asString());
 
         api.call(token, "administrator remove", "name", "leaves").ok();
 
@@ -235,7 +235,7 @@ class HttpApiTest {
                 api.call(token, "account app-password add", "account", "user", "name", "phone")
                         .ok()
                         .get("password")
-                        .asText();
+                        .asString();
         assertThrows(MailException.class, () -> api.logIn("user", app));
         String login = api.logIn("user", ServedApi.PASSWORD);
         api.call(login, "account show", "account", "user").ok();
@@ -251,7 +251,7 @@ class HttpApiTest {
                 api.call(token, "account add", "account", "gone", "hash", ServedApi.HASH)
                         .ok()
                         .get("id")
-                        .asText();
+                        .asString();
         String login = api.logIn("gone", ServedApi.PASSWORD);
         Registry registry = api.server.node().orElseThrow().core().accounts().store().registry();
         assertEquals(1, registry.list("console/" + id, "", 9).size());
@@ -269,7 +269,7 @@ class HttpApiTest {
         var upload =
                 api.request(token, "/api/v1/file/upload?name=%22%0D%0A%C3%BC.bin")
                         .POST(HttpRequest.BodyPublishers.ofByteArray(octets));
-        String key = api.send(upload).ok().get("file").asText();
+        String key = api.send(upload).ok().get("file").asString();
 
         HttpResponse<byte[]> file =
                 api.send(
@@ -307,7 +307,7 @@ class HttpApiTest {
                 api.post(token, "file/upload", "account,hash\nby-key,{PLAIN}a\n")
                         .ok()
                         .get("file")
-                        .asText();
+                        .asString();
         Answer task = api.awaited(token, api.post(token, "account/add?from=" + key, ""));
         assertEquals(1, task.json().at("/result/added").asInt(), task.body());
     }
@@ -419,7 +419,7 @@ class HttpApiTest {
         assertTrue(
                 answer.json()
                         .path("detail")
-                        .asText()
+                        .asString()
                         .matches("x{400}\\.{3}x{1,400}: give UID=UIDL.*"),
                 answer.body());
     }
@@ -478,7 +478,7 @@ class HttpApiTest {
     private static void assertProblem(int status, String code, Answer answer) {
         assertEquals(
                 status + " " + code,
-                answer.status() + " " + answer.json().path("code").asText(),
+                answer.status() + " " + answer.json().path("code").asString(),
                 answer.body());
     }
 }

@@ -3,7 +3,6 @@ package io.culver.standalone.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.model.LoginName;
 import io.culver.node.admin.login.AddAppPassword;
 import io.culver.node.admin.mailbox.ListShares;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Somebody uses a stolen password, and the user then locks them out with everything ticked. */
 public final class Intrusion {
@@ -29,7 +29,7 @@ public final class Intrusion {
         this.api = api;
         token = api.logIn(name, ServedApi.PASSWORD);
         JsonNode session = new JmapUser(api, name, "").session();
-        user = new JmapUser(api, name, session.path("primaryAccounts").elements().next().asText());
+        user = new JmapUser(api, name, session.path("primaryAccounts").iterator().next().asString());
     }
 
     /** What the server needs. */
@@ -79,7 +79,7 @@ public final class Intrusion {
                         "presentPassword",
                         ServedApi.PASSWORD)
                 .ok();
-        String identity = user.call("Identity/get", "ids: null").at("/list/0/id").asText();
+        String identity = user.call("Identity/get", "ids: null").at("/list/0/id").asString();
         assertEquals(
                 "",
                 user.update(

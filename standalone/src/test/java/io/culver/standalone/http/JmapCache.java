@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +12,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a client keeps of an account, and how it catches up. RFC 8620 §5.2, §5.6
@@ -59,7 +59,7 @@ record JmapCache(
                 .collect(
                         Collectors.toMap(
                                 it -> it,
-                                it -> user.call(it + "/get", "ids: []").path("state").asText()));
+                                it -> user.call(it + "/get", "ids: []").path("state").asString()));
     }
 
     private void get(JmapUser user, String type, Object ids, String properties) {
@@ -67,9 +67,9 @@ record JmapCache(
                 .path("list")
                 .forEach(it ->
                         objects.merge(
-                                it.path("id").asText(),
+                                it.path("id").asString(),
                                 it,
-                                (old, now) -> old.<ObjectNode>deepCopy().setAll((ObjectNode) now)));
+                                (old, now) -> old.deepCopy().asObject().setAll((ObjectNode) now)));
     }
 
     JmapCache caughtUp(JmapUser user, int most) {
@@ -81,7 +81,7 @@ record JmapCache(
                         user.call(
                                 type + "/changes",
                                 "sinceState: '" + since + "', maxChanges: " + most);
-                since = changes.path("newState").asText();
+                since = changes.path("newState").asString();
                 assertEquals(!since.equals(end), changes.path("hasMoreChanges").asBoolean());
                 assertTrue(
                         Stream.of("created", "updated", "destroyed")
@@ -89,11 +89,11 @@ record JmapCache(
                                         .sum()
                                 <= most);
                 changes.path("created")
-                        .forEach(it -> assertFalse(objects.containsKey(it.asText())));
+                        .forEach(it -> assertFalse(objects.containsKey(it.asString())));
                 changes.path("updated")
-                        .forEach(it -> assertTrue(next.objects.containsKey(it.asText())));
+                        .forEach(it -> assertTrue(next.objects.containsKey(it.asString())));
                 changes.path("destroyed")
-                        .forEach(it -> assertNotNull(next.objects.remove(it.asText())));
+                        .forEach(it -> assertNotNull(next.objects.remove(it.asString())));
                 next.get(user, type, changes.path("created"), properties);
                 next.get(
                         user,
@@ -113,7 +113,7 @@ record JmapCache(
             List<String> list = new ArrayList<>(ids);
             list.removeAll(JmapUser.texts(changes.path("removed")));
             changes.path("added")
-                    .forEach(it -> list.add(it.path("index").asInt(), it.path("id").asText()));
+                    .forEach(it -> list.add(it.path("index").asInt(), it.path("id").asString()));
             next.lists.put(key, list);
         });
         return next;
@@ -121,7 +121,7 @@ record JmapCache(
 
     List<JsonNode> all(String letter) {
         return objects.values().stream()
-                .filter(it -> it.path("id").asText().startsWith(letter))
+                .filter(it -> it.path("id").asString().startsWith(letter))
                 .toList();
     }
 
@@ -129,8 +129,8 @@ record JmapCache(
     void assertCounts() {
         String trash =
                 all("F").stream()
-                        .filter(it -> it.path("role").asText().equals("trash"))
-                        .map(it -> it.path("id").asText())
+                        .filter(it -> it.path("role").asString().equals("trash"))
+                        .map(it -> it.path("id").asString())
                         .findAny()
                         .orElse("");
         List<JsonNode> unread =
@@ -140,7 +140,7 @@ record JmapCache(
                                         && !it.path("keywords").has("$draft"))
                         .toList();
         for (JsonNode mailbox : all("F")) {
-            String id = mailbox.path("id").asText();
+            String id = mailbox.path("id").asString();
             List<JsonNode> emails =
                     all("M").stream().filter(it -> it.path("mailboxIds").has(id)).toList();
             List<JsonNode> threads =

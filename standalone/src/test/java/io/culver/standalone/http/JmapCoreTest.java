@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.testkit.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class JmapCoreTest extends JmapFixture {
     private int status(String authorization) {
@@ -43,7 +43,7 @@ class JmapCoreTest extends JmapFixture {
     void theSessionNeedsALoginAndHasAbsoluteAddresses() {
         JsonNode session = ada.session();
         assertEquals(
-                ada.request("/jmap/api").build().uri().toString(), session.path("apiUrl").asText());
+                ada.request("/jmap/api").build().uri().toString(), session.path("apiUrl").asString());
         assertEquals(
                 json(
                         "{methodResponses: [], createdIds: {a: 'b'}, sessionState: "
@@ -92,14 +92,14 @@ class JmapCoreTest extends JmapFixture {
                         "{maxMailboxesPerEmail: 20, maxMailboxDepth: 32, maxSizeMailboxName: 255, maxSizeAttachmentsPerEmail: 36700160, mayCreateTopLevelMailbox: true}"),
                 session.path("accounts")
                         .findValue("urn:ietf:params:jmap:mail")
-                        .<ObjectNode>deepCopy()
+                        .deepCopy().asObject()
                         .without("emailQuerySortOptions"));
         assertTrue(
                 JmapUser.texts(session.findValue("emailQuerySortOptions")).contains("receivedAt"));
         assertEquals(
                 List.of("accountId blobId name type ", "accountId ", "types closeafter ping "),
                 Stream.of("downloadUrl", "uploadUrl", "eventSourceUrl")
-                        .map(it -> session.path(it).asText().replaceAll("[^{]*\\{(\\w+)}", "$1 "))
+                        .map(it -> session.path(it).asString().replaceAll("[^{]*\\{(\\w+)}", "$1 "))
                         .toList());
         assertEquals(
                 Optional.of("application/json"),
@@ -182,7 +182,7 @@ class JmapCoreTest extends JmapFixture {
                                 List.of("192.0.2.1"))
                         .ok()
                         .path("password")
-                        .asText();
+                        .asString();
         assertEquals(
                 List.of(200, 401),
                 Stream.of("192.0.2.1", "192.0.2.2")
@@ -202,10 +202,10 @@ class JmapCoreTest extends JmapFixture {
         assertEquals(400, answer.status());
         return answer.json()
                 .path("limit")
-                .asText(
+                .asString(
                         answer.json()
                                 .path("type")
-                                .asText()
+                                .asString()
                                 .replace("urn:ietf:params:jmap:error:", ""));
     }
 
@@ -219,6 +219,7 @@ class JmapCoreTest extends JmapFixture {
                         "{\"a\":1,\"a\":2}",
                         "\"\\ud800\"",
                         "1e999",
+                        "9".repeat(400),
                         "[".repeat(10_000_000),
                         "[" + "[],".repeat(3_000_000) + "1]")) {
             assertEquals("notJSON", problem(it));
@@ -256,7 +257,7 @@ class JmapCoreTest extends JmapFixture {
                                         .toString())
                         .ok()
                         .path("methodResponses");
-        assertEquals("unknownMethod", responses.at("/0/1/type").asText());
+        assertEquals("unknownMethod", responses.at("/0/1/type").asString());
         assertEquals(json("['Core/echo', {b: 1}, 'c']"), responses.path(1));
     }
 
@@ -274,6 +275,7 @@ class JmapCoreTest extends JmapFixture {
                     '#type': {resultOf: 'a', name: 'Core/echo', path: 'l'}           | 'invalidResultReference'
                     '#type': {resultOf: 'a', name: 'Email/get', path: '/l'}          | 'invalidResultReference'
                     '#type': {resultOf: 'b', name: 'Core/echo', path: '/l'}          | 'invalidResultReference'
+                    '#type': {resultOf: 'a', name: 'Core/echo', path: []}            | 'invalidResultReference'
                     '#x': {resultOf: 'a', name: 'Core/echo', path: '/l'}, x: 1       | 'invalidArguments'
                     """)
     void resolvesReferences(String arguments, String expected) {
@@ -296,7 +298,7 @@ class JmapCoreTest extends JmapFixture {
                                     "{resultOf: '" + (i - 1) + "', name: 'Core/echo', path: ''}",
                                     i));
         }
-        assertEquals("requestTooLarge", ada.calls(calls.toString()).findValue("type").asText());
+        assertEquals("requestTooLarge", ada.calls(calls.toString()).findValue("type").asString());
     }
 
     /** RFC 8620 §1.2, §1.3, §1.4, §3.9, §5.1, §5.2, §5.5, §5.6; RFC 8621 §4.2, §4.4 */

@@ -9,9 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.culver.standalone.console.LateClock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,6 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** New emails and blobs. */
 class JmapCreationTest extends JmapFixture {
@@ -44,7 +44,7 @@ class JmapCreationTest extends JmapFixture {
     }
 
     private String download(JsonNode object) {
-        return api.send(ada.download(object.required("blobId").asText())).body();
+        return api.send(ada.download(object.required("blobId").asString())).body();
     }
 
     /** RFC 8620 §1.4; RFC 8621 §4.1.2.3, §4.1.2.4, §4.6 */
@@ -127,7 +127,7 @@ class JmapCreationTest extends JmapFixture {
         String id =
                 draft(
                         "subject: 'a\\r\\nBcc: e@x', textBody: [{partId: 't'}], htmlBody: [{partId: 'h'}], bodyValues: {t: {value: "
-                                + TextNode.valueOf(text)
+                                + StringNode.valueOf(text)
                                 + "}, h: {value: '<p>'}},"
                                 + "attachments: [{blobId: '%s', type: 'image/png', cid: 'c@x'}, {blobId: '%s', type: 'text/plain', name: '%s'}, {blobId: '%s', type: 'message/rfc822'}]"
                                         .formatted(
@@ -146,8 +146,8 @@ class JmapCreationTest extends JmapFixture {
                         "image/png",
                         "text/plain",
                         "message/rfc822"),
-                ada.email(id, "properties: ['bodyStructure']").findValuesAsText("type"));
-        assertEquals(text, email.findValue("value").asText());
+                ada.email(id, "properties: ['bodyStructure']").findValuesAsString("type"));
+        assertEquals(text, email.findValue("value").asString());
         assertTrue(
                 email.path("bcc").isNull()
                         && email.hasNonNull("messageId")
@@ -156,14 +156,14 @@ class JmapCreationTest extends JmapFixture {
         JsonNode inner =
                 ada.call("Email/parse", "blobIds: [" + email.at("/attachments/2/blobId") + "]")
                         .path("parsed")
-                        .elements()
+                        .iterator()
                         .next();
         assertEquals("Text", download(inner.at("/textBody/0")));
         assertKeepsAttachmentWhenReplaced(email, name, file);
     }
 
     private void assertKeepsAttachmentWhenReplaced(JsonNode email, String name, String file) {
-        String id = email.path("id").asText();
+        String id = email.path("id").asString();
         JsonNode next =
                 ada.call(
                                 "Email/set",
@@ -173,17 +173,17 @@ class JmapCreationTest extends JmapFixture {
                                         + ada.into("Drafts")
                                         + ", attachments: ["
                                         + email.at("/attachments/1")
-                                                .<ObjectNode>deepCopy()
+                                                .deepCopy().asObject()
                                                 .without("partId")
                                         + "]}}")
                         .at("/created/a");
-        JsonNode kept = ada.email(next.path("id").asText(), "properties: null");
+        JsonNode kept = ada.email(next.path("id").asString(), "properties: null");
         assertEquals(
                 List.of(name, file),
                 List.of(
-                        kept.at("/attachments/0/name").asText(),
+                        kept.at("/attachments/0/name").asString(),
                         download(kept.at("/attachments/0"))));
-        assertEquals(next, kept.<ObjectNode>deepCopy().retain("id", "blobId", "threadId", "size"));
+        assertEquals(next, kept.deepCopy().asObject().retain("id", "blobId", "threadId", "size"));
         assertEquals(
                 "blobNotFound B1 x",
                 ada.tryCreate(
@@ -213,7 +213,7 @@ class JmapCreationTest extends JmapFixture {
                                 + ada.into("INBOX", "Archive")
                                 + "}"),
                 ada.email(
-                        created.path("id").asText(),
+                        created.path("id").asString(),
                         "properties: ['receivedAt', 'from', 'keywords', 'mailboxIds']"));
         assertNotEquals(created.path("id"), imported(given).requiredAt("/created/a/id"));
         assertEquals(2, ada.call("Email/query", "filter: {body: 'harbour'}").path("ids").size());
@@ -248,7 +248,7 @@ class JmapCreationTest extends JmapFixture {
         assertEquals(
                 List.of(200, 404),
                 Stream.of(guest, bob)
-                        .map(it -> api.send(it.download(blobs.at("/copied/B1").asText())).status())
+                        .map(it -> api.send(it.download(blobs.at("/copied/B1").asString())).status())
                         .toList());
         assertEquals("invalidArguments", ada.error("Email/copy", from + "create: {}"));
         assertEquals("fromAccountNotFound", bob.error("Email/copy", from + "create: {}"));
@@ -270,7 +270,7 @@ class JmapCreationTest extends JmapFixture {
         assertEquals(
                 List.of("Email/set", id, "c"),
                 Stream.of("/1/0", "/1/1/destroyed/0", "/1/2")
-                        .map(it -> responses.at(it).asText())
+                        .map(it -> responses.at(it).asString())
                         .toList());
         assertEquals(
                 "* SEARCH 1", bob.imapResponse("EXAMINE INBOX", "SEARCH KEYWORD a SUBJECT moved"));
@@ -281,7 +281,7 @@ class JmapCreationTest extends JmapFixture {
     void boundsUploadsAndMessages() {
         JsonNode largest =
                 ada.upload(HttpRequest.BodyPublishers.ofByteArray(new byte[MOST])).json();
-        String blob = largest.path("blobId").asText();
+        String blob = largest.path("blobId").asString();
         assertEquals(
                 json(
                         "{accountId: '%s', blobId: '%s', type: 'a/b', size: %s}"
@@ -349,7 +349,7 @@ class JmapCreationTest extends JmapFixture {
         eventually(() -> slow.stream().anyMatch(JmapCoreTest::hasAnswer));
         assertEquals(
                 "maxConcurrentUpload",
-                ada.upload(HttpRequest.BodyPublishers.noBody()).json().path("limit").asText());
+                ada.upload(HttpRequest.BodyPublishers.noBody()).json().path("limit").asString());
         for (Socket it : slow) {
             it.close();
         }
@@ -369,8 +369,8 @@ class JmapCreationTest extends JmapFixture {
                 ada.call(
                         "SearchSnippet/get",
                         "emailIds: ['" + id + "', 'x'], filter: {text: 'BÖAT'}");
-        String preview = response.at("/list/0/preview").asText();
-        assertEquals("&lt;<mark>Böat</mark>&gt; &amp; co", response.at("/list/0/subject").asText());
+        String preview = response.at("/list/0/preview").asString();
+        assertEquals("&lt;<mark>Böat</mark>&gt; &amp; co", response.at("/list/0/subject").asString());
         assertEquals(json("['x']"), response.path("notFound"));
         assertTrue(
                 preview.contains("far <mark>böat</mark> &lt;ü")
@@ -392,9 +392,9 @@ class JmapCreationTest extends JmapFixture {
         String blob = ada.upload("Subject: a\n\n");
         String given = "blobId: '" + blob + "', ";
         JsonNode first = imported(given + ada.into("INBOX")).at("/created/a");
-        String second = imported(given + ada.into("INBOX")).at("/created/a/id").asText();
-        assertNotEquals(blob, first.path("blobId").asText());
-        assertEquals("", ada.update("Email", first.path("id").asText(), "keywords: {a: true}"));
+        String second = imported(given + ada.into("INBOX")).at("/created/a/id").asString();
+        assertNotEquals(blob, first.path("blobId").asString());
+        assertEquals("", ada.update("Email", first.path("id").asString(), "keywords: {a: true}"));
         assertEquals(json("{}"), ada.email(second, "properties: ['keywords']").path("keywords"));
         assertEquals("invalidProperties mailboxIds", refusal(imported(given + "mailboxIds: {}")));
         Stream.of(
@@ -402,8 +402,8 @@ class JmapCreationTest extends JmapFixture {
                         second,
                         ada.account(),
                         ada.id("INBOX"),
-                        first.path("threadId").asText(),
-                        first.path("blobId").asText())
+                        first.path("threadId").asString(),
+                        first.path("blobId").asString())
                 .forEach(it -> assertTrue(it.matches("[A-Za-z][-\\w]{0,254}"), it));
     }
 

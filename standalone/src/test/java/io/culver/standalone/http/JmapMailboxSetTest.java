@@ -6,14 +6,14 @@ import static io.culver.standalone.http.JmapUser.texts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class JmapMailboxSetTest extends JmapFixture {
     /** RFC 8620 §3.3, §3.4, §3.10, §5.3 */
@@ -37,7 +37,7 @@ class JmapMailboxSetTest extends JmapFixture {
                                 .formatted(ada.id("INBOX"), ada.id("c"), ada.id("b"))),
                 response.path("createdIds"));
         assertEquals(
-                ada.mailbox("b").<ObjectNode>deepCopy().without("name"),
+                ada.mailbox("b").deepCopy().asObject().without("name"),
                 response.at("/methodResponses/0/1/created/b"));
         assertEquals(
                 List.of(7, 1),
@@ -124,7 +124,7 @@ class JmapMailboxSetTest extends JmapFixture {
                                         .formatted(sent, junk))));
         assertEquals(
                 List.of(sent, "junk"),
-                List.of(ada.id("Junk"), ada.mailbox("Junk").path("role").asText()));
+                List.of(ada.id("Junk"), ada.mailbox("Junk").path("role").asString()));
     }
 
     @Test
@@ -162,7 +162,7 @@ class JmapMailboxSetTest extends JmapFixture {
                 "xä",
                 ada.call("Mailbox/set", "create: {a: {name: 'xa\\u0308'}}")
                         .at("/created/a/name")
-                        .asText());
+                        .asString());
         assertEquals("invalidProperties name", ada.tryCreate("Mailbox", "name: 'xä'"));
         assertEquals(
                 "invalidProperties name",

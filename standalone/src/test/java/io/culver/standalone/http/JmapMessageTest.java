@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class JmapMessageTest extends JmapFixture {
     /** A tilde stands for a line end. RFC 8621 §4.1.2.1, §4.1.2.2, §4.1.2.3, §4.1.2.4, §4.1.3 */
@@ -70,7 +70,7 @@ class JmapMessageTest extends JmapFixture {
                                                 + "Subject: last\n\n"),
                                 "properties: null")
                         .path("subject")
-                        .asText());
+                        .asString());
     }
 
     private static String multipart(String subtype, String... parts) {
@@ -95,7 +95,7 @@ class JmapMessageTest extends JmapFixture {
     private String lists(String message) {
         JsonNode email = ada.email(ada.append("INBOX", message), "properties: null");
         return Stream.of("textBody", "htmlBody", "attachments")
-                        .map(it -> String.join("", email.path(it).findValuesAsText("cid")) + " ")
+                        .map(it -> String.join("", email.path(it).findValuesAsString("cid")) + " ")
                         .collect(Collectors.joining())
                 + email.path("hasAttachment");
     }
@@ -173,7 +173,7 @@ class JmapMessageTest extends JmapFixture {
                                 + Base64.getMimeEncoder().encodeToString(file).replace("\r", ""));
         JsonNode email =
                 ada.email(ada.append("INBOX", message), "properties: ['blobId', 'bodyStructure']");
-        String blob = email.path("blobId").asText();
+        String blob = email.path("blobId").asString();
         assertEquals(
                 json(
                         "{partId: '2', blobId: '"
@@ -220,7 +220,7 @@ class JmapMessageTest extends JmapFixture {
                 "id blobId threadId mailboxIds keywords size receivedAt messageId inReplyTo references sender from to cc bcc"
                         + " replyTo subject sentAt hasAttachment preview bodyValues textBody htmlBody attachments",
                 email.propertyStream().map(Map.Entry::getKey).collect(Collectors.joining(" ")));
-        assertTrue(email.path("preview").asText().matches("word.{0,252}"));
+        assertTrue(email.path("preview").asString().matches("word.{0,252}"));
         assertEquals(
                 List.of(id),
                 JmapUser.texts(
@@ -239,7 +239,7 @@ class JmapMessageTest extends JmapFixture {
                                         + ada.upload("X: a\0b\r\n\r\n")
                                         + "']")
                         .findValue("header:X")
-                        .asText());
+                        .asString());
     }
 
     /** RFC 9110 §8.6, §13.1.5, §14 */
@@ -257,7 +257,7 @@ class JmapMessageTest extends JmapFixture {
         String stored =
                 ada.email(ada.append("INBOX", message.replace("\r", "")), "properties: ['blobId']")
                         .path("blobId")
-                        .asText();
+                        .asString();
         for (String blob : List.of(stored, ada.upload(message))) {
             assertRanges(blob, message);
             assertRanges(blob + "-1", text);

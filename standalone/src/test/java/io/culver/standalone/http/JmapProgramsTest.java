@@ -3,7 +3,6 @@ package io.culver.standalone.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** What finished programs need, on a server without a relay, such as the demo. */
 class JmapProgramsTest extends JmapFixture {
@@ -42,7 +42,7 @@ class JmapProgramsTest extends JmapFixture {
     void theSessionHasWhatMujmapNeeds() {
         JsonNode session = ada.session();
         for (String it : List.of("urn:ietf:params:jmap:core", "urn:ietf:params:jmap:submission")) {
-            assertEquals(ada.account(), session.path("primaryAccounts").path(it).asText());
+            assertEquals(ada.account(), session.path("primaryAccounts").path(it).asString());
             assertTrue(session.findValue("accountCapabilities").has(it));
         }
     }

@@ -4,7 +4,6 @@ import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A guest gets the pushes of shared accounts, whichever mailbox nodes they and these accounts have.
@@ -145,7 +145,7 @@ class JmapPushOnCassandraIT {
                 imap(frontEnd, "u" + i, "CREATE INBOX/a");
                 JsonNode changed = service.decrypt(service.pushes.take()).path("changed");
                 assertEquals(
-                        call("Mailbox/get", "accountId: '" + changed.fieldNames().next() + "'")
+                        call("Mailbox/get", "accountId: '" + changed.propertyNames().iterator().next() + "'")
                                 .path("state"),
                         changed.findValue("Mailbox"));
             }

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jwt.SignedJWT;
 import java.io.IOException;
@@ -29,6 +27,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 @Isolated("changes the certificates that the process trusts")
 class JmapPushTest extends JmapFixture {
@@ -60,8 +60,8 @@ class JmapPushTest extends JmapFixture {
         JsonNode push = service.decrypt(service.pushes.take());
         assertEquals(
                 List.of("PushVerification", id),
-                List.of(push.path("@type").asText(), push.path("pushSubscriptionId").asText()));
-        assertTrue(push.path("verificationCode").asText().length() >= 32);
+                List.of(push.path("@type").asString(), push.path("pushSubscriptionId").asString()));
+        assertTrue(push.path("verificationCode").asString().length() >= 32);
         assertEquals(
                 "", user.update(TYPE, id, "verificationCode: " + push.path("verificationCode")));
         return id;
@@ -87,7 +87,7 @@ class JmapPushTest extends JmapFixture {
     }
 
     private static List<String> ids(JmapUser user) {
-        return user.call(TYPE + "/get", "").findValuesAsText("id");
+        return user.call(TYPE + "/get", "").findValuesAsString("id");
     }
 
     /**
@@ -123,7 +123,7 @@ class JmapPushTest extends JmapFixture {
                 Stream.of("Content-Type", "Content-Encoding", "TTL")
                         .map(push.headers()::getFirst)
                         .toList());
-        String key = ada.session().findValue("applicationServerKey").asText();
+        String key = ada.session().findValue("applicationServerKey").asString();
         SignedJWT token =
                 SignedJWT.parse(
                         String.valueOf(push.headers().getFirst("Authorization"))
@@ -165,7 +165,7 @@ class JmapPushTest extends JmapFixture {
                 7,
                 Duration.between(
                                 Instant.now().minusSeconds(3_600),
-                                Instant.parse(shown.path("expires").asText()))
+                                Instant.parse(shown.path("expires").asString()))
                         .toDays());
         api.call(root, "account app-password revoke", "account", ada.name(), "name", "readOnly")
                 .ok();
@@ -224,6 +224,9 @@ class JmapPushTest extends JmapFixture {
         assertPushed(ada, "Identity");
         ada.imap("SETMETADATA \"\" (/private/vendor/culver/identity/i000000000000 \"{\")");
         assertPushed(ada, "Identity");
+        String wrongTypes = "{\"email\":{},\"bcc\":[{\"email\":[]}]}";
+        ada.imap("SETMETADATA \"\" (/private/vendor/culver/identity/i000000000000 {%s+}\r\n%s)".formatted(wrongTypes.length(), wrongTypes));
+        assertPushed(ada, "Identity");
         api.call(root, "absence set", "account", ada.name(), "state", "on", "text", "Away").ok();
         assertPushed(ada, "VacationResponse");
         api.call(root, "account quota", "account", ada.name(), "messages", "5").ok();
@@ -279,9 +282,9 @@ class JmapPushTest extends JmapFixture {
                                         end)
                                 .ok()
                                 .path("password")
-                                .asText());
+                                .asString());
         subscribe(phone, at("/"));
-        assertEquals(end, phone.call(TYPE + "/get", "").at("/list/0/expires").asText());
+        assertEquals(end, phone.call(TYPE + "/get", "").at("/list/0/expires").asString());
     }
 
     /** RFC 8621 §1.5 */
@@ -395,7 +398,7 @@ class JmapPushTest extends JmapFixture {
         ada.append("INBOX", "A: b\n\n");
         PushService.Push shared = service.pushes.take();
         assertEquals(
-                bob.in(ada).state(), service.decrypt(shared).findValue("EmailDelivery").asText());
+                bob.in(ada).state(), service.decrypt(shared).findValue("EmailDelivery").asString());
 
         api.call(root, "group remove", "group", "team", "user", bob.name()).ok();
         ada.append("INBOX", "A: b\n\n");

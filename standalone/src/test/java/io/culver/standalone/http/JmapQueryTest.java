@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +15,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 class JmapQueryTest extends JmapFixture {
     /**
@@ -114,7 +114,7 @@ class JmapQueryTest extends JmapFixture {
                                                         "Mailbox/query",
                                                         arguments + ", sort: [{property: 'name'}]")
                                                 .path("ids"))
-                        .findValuesAsText("name"));
+                        .findValuesAsString("name"));
     }
 
     /** RFC 8621 §2, §9.5 */
@@ -133,14 +133,14 @@ class JmapQueryTest extends JmapFixture {
         assertTrue(team.path("parentId").isNull());
         assertEquals(json("0"), guest.mailbox("Trash").path("totalEmails"));
         JsonNode emails = guest.call("Email/get", "").path("list");
-        assertEquals(List.of("ferry"), emails.findValuesAsText("subject"));
+        assertEquals(List.of("ferry"), emails.findValuesAsString("subject"));
         assertEquals(json("{}"), emails.at("/0/keywords"));
         assertEquals(json("{" + team.path("id") + ": true}"), emails.at("/0/mailboxIds"));
         assertEquals(
                 json("[" + emails.at("/0/id") + "]"),
                 guest.call("Thread/get", "").at("/list/0/emailIds"));
         assertEquals(json("[]"), guest.call("Email/query", "filter: {text: 'anchor'}").path("ids"));
-        long shown = Long.parseLong(emails.at("/0/id").asText().substring(1));
+        long shown = Long.parseLong(emails.at("/0/id").asString().substring(1));
         assertEquals(200, api.send(guest.download("B" + shown)).status());
         for (String it :
                 List.of(
@@ -226,7 +226,7 @@ class JmapQueryTest extends JmapFixture {
                     JmapUser.texts(
                             ada.call(
                                             "Email/query",
-                                            "filter: {subject: " + TextNode.valueOf(it) + "}")
+                                            "filter: {subject: " + StringNode.valueOf(it) + "}")
                                     .path("ids")),
                     it);
         }
@@ -243,7 +243,7 @@ class JmapQueryTest extends JmapFixture {
         ada.imap("SETACL INBOX " + guest.name() + " lr");
         guest.session();
         assertEquals(json(thread), guest.call("Thread/get", "ids: " + thread).path("notFound"));
-        assertEquals(List.of("INBOX"), guest.call("Mailbox/get", "").findValuesAsText("name"));
+        assertEquals(List.of("INBOX"), guest.call("Mailbox/get", "").findValuesAsString("name"));
     }
 
     /** A second comparator takes the general way to the same list. */

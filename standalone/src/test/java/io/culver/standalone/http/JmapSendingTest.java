@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.SmtpSink;
 import java.io.IOException;
@@ -24,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class JmapSendingTest extends SendingFixture {
     /** RFC 8621 §7, §7.3, §7.5 */
@@ -42,20 +42,20 @@ class JmapSendingTest extends SendingFixture {
                                 + ada.into("Sent")
                                 + "}}}, 'c']");
         JsonNode sent = responses.at("/0/1/created/s");
-        assertEquals(List.of(ada.name(), "b@x", "c@x", "secret@x"), sent.findValuesAsText("email"));
-        assertEquals("final", sent.path("undoStatus").asText());
-        assertTrue(sent.path("sendAt").asText().matches("[-0-9]+T[:0-9]+Z"));
+        assertEquals(List.of(ada.name(), "b@x", "c@x", "secret@x"), sent.findValuesAsString("email"));
+        assertEquals("final", sent.path("undoStatus").asString());
+        assertTrue(sent.path("sendAt").asString().matches("[-0-9]+T[:0-9]+Z"));
         assertEquals(
                 List.of("MAIL FROM:<" + ada.name() + ">", "RCPT TO:<secret@x>"),
                 List.of(relay.accepted().getFirst().mail(), relay.accepted().getFirst().rcpt()));
         assertTrue(
                 ("From: " + ada.name() + "\nTo: b@x\nCc: G: c@x;\n\n" + body + "\n\nText\n")
                         .equals(relay.accepted().getFirst().text().replace("\n..", "\n.")));
-        assertEquals("Email/set", responses.at("/1/0").asText());
+        assertEquals("Email/set", responses.at("/1/0").asString());
         assertEquals(1, ada.mailbox("Sent").path("totalEmails").asInt());
         assertEquals(
                 "notFound",
-                ada.update("EmailSubmission", sent.path("id").asText(), "undoStatus: 'canceled'"));
+                ada.update("EmailSubmission", sent.path("id").asString(), "undoStatus: 'canceled'"));
         assertEquals(
                 json("[]"),
                 ada.call(
@@ -161,7 +161,7 @@ class JmapSendingTest extends SendingFixture {
                 .forEach(it ->
                         api.call(root, "account alias", "account", ada.name(), "alias", it).ok());
         JsonNode before = ada.call("Identity/get", "");
-        assertEquals(List.of(ada.name(), alias), before.findValuesAsText("email"));
+        assertEquals(List.of(ada.name(), alias), before.findValuesAsString("email"));
         assertEquals("forbiddenFrom", ada.tryCreate("Identity", "email: 'boss@example.org'"));
         assertEquals("forbiddenFrom", send(of("From: boss@example.org~To: b@x")));
         assertEquals("forbidden", ada.destroy("Identity", identity()));
@@ -178,7 +178,7 @@ class JmapSendingTest extends SendingFixture {
         assertEquals("", send(mail));
         api.call(root, "account alias", "remove", true, "account", ada.name(), "alias", alias).ok();
         assertEquals("forbiddenFrom", send(mail));
-        assertEquals(List.of("Ada"), ada.call("Identity/get", "").findValuesAsText("name"));
+        assertEquals(List.of("Ada"), ada.call("Identity/get", "").findValuesAsString("name"));
         IntStream.range(0, 29).forEach(_ -> ada.create("Identity", "email: '" + ada.name() + "'"));
         assertEquals("overQuota", ada.tryCreate("Identity", "email: '" + ada.name() + "'"));
     }
@@ -200,7 +200,7 @@ class JmapSendingTest extends SendingFixture {
                                 HttpResponse.BodyHandlers.ofLines())
                         .body()) {
             assertEquals("", ada.update("VacationResponse", "singleton", note));
-            String state = ada.call("VacationResponse/get", "").path("state").asText();
+            String state = ada.call("VacationResponse/get", "").path("state").asString();
             assertTrue(events.anyMatch(it -> it.contains(state)));
         }
         assertEquals(
@@ -208,7 +208,7 @@ class JmapSendingTest extends SendingFixture {
                 ada.call("VacationResponse/get", "").path("list"));
         assertEquals(
                 "Bis\nspäter",
-                api.call(root, "absence show", "account", ada.name()).ok().path("text").asText());
+                api.call(root, "absence show", "account", ada.name()).ok().path("text").asString());
         try (var mta = new LmtpClient(api.server.lmtp().orElseThrow().address())) {
             mta.greet();
             mta.deliver(ada.name(), ("To: " + ada.name() + "\r\n\r\n").getBytes(UTF_8));
@@ -220,8 +220,8 @@ class JmapSendingTest extends SendingFixture {
                         "blobIds: ['"
                                 + ada.upload(relay.accepted().getFirst().text())
                                 + "'], properties: ['bodyValues', 'header:Auto-Submitted'], fetchAllBodyValues: true");
-        assertEquals(List.of("Bis\nspäter", "<p>--note"), reply.findValuesAsText("value"));
-        assertEquals(" auto-replied", reply.findValue("header:Auto-Submitted").asText());
+        assertEquals(List.of("Bis\nspäter", "<p>--note"), reply.findValuesAsString("value"));
+        assertEquals(" auto-replied", reply.findValue("header:Auto-Submitted").asString());
         api.call(root, "absence set", "account", ada.name(), "state", "on", "text", "Other").ok();
         assertTrue(ada.call("VacationResponse/get", "").at("/list/0/htmlBody").isNull());
         api.call(
@@ -279,7 +279,7 @@ class JmapSendingTest extends SendingFixture {
                                         + ada.into("Drafts")
                                         + "}}")
                         .at("/created/a/id")
-                        .asText();
+                        .asString();
         assertEquals("", send("identityId: '" + identity() + "', emailId: '" + imported + "'"));
         assertEquals("", user.tryCreate("Identity", "email: 'ada@xn--bcher-kva.example'"));
         for (String it :
@@ -318,7 +318,7 @@ class JmapSendingTest extends SendingFixture {
                                 + "'}]");
         assertEquals(
                 name,
-                ada.email(email, "properties: ['attachments']").at("/attachments/0/name").asText());
+                ada.email(email, "properties: ['attachments']").at("/attachments/0/name").asString());
         assertEquals("", send("identityId: '" + identity() + "', emailId: '" + email + "'"));
         assertEquals(
                 List.of(),

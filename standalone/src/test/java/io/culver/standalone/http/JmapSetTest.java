@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.testkit.imap.ImapClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -24,18 +22,20 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Changes of emails. */
 class JmapSetTest extends JmapFixture {
     private static final String MAIL = "Subject: a\n\nText\n";
 
     private static long seq(JsonNode state) {
-        return Long.parseLong(state.asText().split("-", -1)[0]);
+        return Long.parseLong(state.asString().split("-", -1)[0]);
     }
 
     private JsonNode place(JmapUser user, String id) {
         return user.email(id, "properties: ['mailboxIds', 'keywords']")
-                .<ObjectNode>deepCopy()
+                .deepCopy().asObject()
                 .without("id");
     }
 
@@ -117,7 +117,7 @@ class JmapSetTest extends JmapFixture {
     @Test
     void takesAWholeEmailBack() {
         String id = ada.append("INBOX", MAIL);
-        ObjectNode email = ada.email(id, "properties: null").deepCopy();
+        ObjectNode email = ada.email(id, "properties: null").deepCopy().asObject();
         email.putObject("keywords").put("a", true);
         assertEquals(
                 json("{" + id + ": null}"),
@@ -149,14 +149,14 @@ class JmapSetTest extends JmapFixture {
                                 + "}}, update: {'#a': {'keywords/a': true}}");
         assertEquals(
                 List.of(before, ada.state()),
-                List.of(response.path("oldState").asText(), response.path("newState").asText()));
+                List.of(response.path("oldState").asString(), response.path("newState").asString()));
         assertNotEquals(before, ada.state());
         assertEquals(
                 "stateMismatch", ada.error("Email/set", condition + "destroy: ['" + id + "']"));
         assertEquals(
                 "stateMismatch",
                 ada.error("Email/set", condition + "create: {a: {" + ada.into("a") + "}}"));
-        assertEquals(response.path("newState").asText(), ada.state());
+        assertEquals(response.path("newState").asString(), ada.state());
     }
 
     /** RFC 8620 §5.3; RFC 8621 §4.6 */
@@ -230,7 +230,7 @@ class JmapSetTest extends JmapFixture {
                                 HttpResponse.BodyHandlers.ofLines())
                         .body()) {
             assertEquals("", ada.destroy("Email", id));
-            String state = ada.call("Quota/get", "").path("state").asText();
+            String state = ada.call("Quota/get", "").path("state").asString();
             assertTrue(events.anyMatch(it -> it.contains(state)));
         }
     }
@@ -242,7 +242,7 @@ class JmapSetTest extends JmapFixture {
         JmapUser guest = JmapUser.add(api, root).in(ada);
         ada.imap("SELECT INBOX", "COPY 1 Archive", "SETACL INBOX " + guest.name() + " lrs");
         guest.session();
-        String id = guest.call("Email/query", "").at("/ids/0").asText();
+        String id = guest.call("Email/query", "").at("/ids/0").asString();
         String inbox = guest.id("INBOX");
         String hidden = "F" + (Long.parseLong(inbox.substring(1)) + 1);
         assertEquals("forbidden", guest.update("Email", id, "keywords: {$seen: true, a: true}"));

@@ -6,12 +6,12 @@ import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** RFC 9661 */
 class JmapSieveTest extends JmapFixture {
@@ -36,7 +36,7 @@ class JmapSieveTest extends JmapFixture {
 
     @Test
     void aScriptKeepsItsIdOverANewNameAndText() {
-        String id = set(activating(blob("keep;"))).at("/created/a/id").asText();
+        String id = set(activating(blob("keep;"))).at("/created/a/id").asString();
         JsonNode before = ada.call(TYPE + "/get", "");
         assertEquals("", ada.update(TYPE, id, "name: 'Ä', " + blob("stop; # ä\r\n")));
 
@@ -52,7 +52,7 @@ class JmapSieveTest extends JmapFixture {
         assertEquals(
                 "stop; # ä\r\n",
                 api.send(
-                                ada.download(script.path("blobId").asText()),
+                                ada.download(script.path("blobId").asString()),
                                 HttpResponse.BodyHandlers.ofString())
                         .body());
         assertEquals(
@@ -64,7 +64,7 @@ class JmapSieveTest extends JmapFixture {
 
     @Test
     void aScriptThatIsRenamedDuringAVacationKeepsRunning() {
-        String id = set(activating(blob("keep;"))).at("/created/a/id").asText();
+        String id = set(activating(blob("keep;"))).at("/created/a/id").asString();
         assertEquals("", ada.update("VacationResponse", "singleton", "isEnabled: true"));
         assertEquals("", ada.update(TYPE, id, "name: 'a \"new\" name'"));
         assertEquals("", ada.update("VacationResponse", "singleton", "isEnabled: false"));
@@ -76,7 +76,7 @@ class JmapSieveTest extends JmapFixture {
     void activatesOnlyIfAllSucceeds() {
         JsonNode created = set(activating("name: 'a', " + blob("keep;"))).at("/created/a");
         assertTrue(created.path("isActive").asBoolean());
-        String first = created.path("id").asText();
+        String first = created.path("id").asString();
         String second = ada.create(TYPE, "name: 'B', " + blob("stop;"));
         assertEquals(List.of(first, second), query("sort: [{property: 'name'}]"));
         assertEquals(List.of(second, first), query("sort: [{property: 'isActive'}]"));
@@ -105,7 +105,7 @@ class JmapSieveTest extends JmapFixture {
                 id,
                 set("create: {a: {name: 'a', " + valid + "}}")
                         .at("/notCreated/a/existingId")
-                        .asText());
+                        .asString());
         assertEquals("alreadyExists " + id, ada.update(TYPE, ada.create(TYPE, valid), "name: 'a'"));
         assertEquals("invalidProperties name", ada.update(TYPE, id, "name: 'a\\nb'"));
         assertEquals("invalidProperties isActive", ada.update(TYPE, id, "isActive: true"));
@@ -123,7 +123,7 @@ class JmapSieveTest extends JmapFixture {
                                     .path("blobId");
             assertEquals("invalidSieve", ada.update(TYPE, id, wrong));
             assertEquals(
-                    "invalidSieve", ada.call(TYPE + "/validate", wrong).at("/error/type").asText());
+                    "invalidSieve", ada.call(TYPE + "/validate", wrong).at("/error/type").asString());
         }
     }
 
@@ -163,7 +163,7 @@ class JmapSieveTest extends JmapFixture {
 
     @Test
     void aGuestGetsNoScript() {
-        String blob = set(activating(blob(FORWARD))).requiredAt("/created/a/blobId").asText();
+        String blob = set(activating(blob(FORWARD))).requiredAt("/created/a/blobId").asString();
         JmapUser bob = JmapUser.add(api, root).in(ada);
         ada.imap("SETACL INBOX " + bob.name() + " lrswia");
         bob.session();

@@ -3,7 +3,6 @@ package io.culver.standalone.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.model.AnnotationName;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.proof.NewSeeds;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * IMAP and JMAP change an account at random. A client that catches up from any earlier state equals
@@ -227,7 +227,7 @@ class JmapSyncTest extends JmapFixture {
                 id,
                 ada.call("Email/changes", "sinceState: '" + before + "'")
                         .at("/updated/0")
-                        .asText());
+                        .asString());
         assertEquals(
                 "tooManyChanges",
                 ada.error(

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
@@ -43,6 +42,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** JMAP where it meets the other features. */
 class JmapTogetherTest extends JmapFixture {
@@ -86,7 +86,7 @@ class JmapTogetherTest extends JmapFixture {
                         .ok()
                         .path("events")
                         .valueStream()
-                        .map(it -> it.path("kind").asText())
+                        .map(it -> it.path("kind").asString())
                         .toList()
                         .reversed()
                         .subList(0, 2)
@@ -102,7 +102,7 @@ class JmapTogetherTest extends JmapFixture {
                                 "account",
                                 ada.name(),
                                 "row",
-                                row.path("id").asText()))
+                                row.path("id").asString()))
                 .ok();
         assertEquals(
                 List.of(id),
@@ -137,7 +137,7 @@ class JmapTogetherTest extends JmapFixture {
                 JsonNode event = JmapUser.json(events.next().substring("data:".length()));
                 assertEquals(
                         bob.state(),
-                        event.path("changed").path(ada.account()).path("Email").asText(),
+                        event.path("changed").path(ada.account()).path("Email").asString(),
                         "round " + round);
             }
         }
@@ -302,7 +302,7 @@ class JmapTogetherTest extends JmapFixture {
         JsonNode ids = ada.call("Thread/get", "").at("/list/0/emailIds");
         String state = ada.state();
         assertEquals(50_000, ids.size());
-        assertEquals("", ada.destroy("Email", ids.path(0).asText()));
+        assertEquals("", ada.destroy("Email", ids.path(0).asString()));
         assertEquals(
                 1,
                 ada.call("Thread/changes", "sinceState: '" + state + "'").path("updated").size());
@@ -352,7 +352,7 @@ class JmapTogetherTest extends JmapFixture {
                 "",
                 ada.update(
                         "Identity",
-                        ada.call("Identity/get", "").at("/list/0/id").asText(),
+                        ada.call("Identity/get", "").at("/list/0/id").asString(),
                         "name: 'Ada', textSignature: 'Regards'"));
         var _ =
                 ada.create(
@@ -364,9 +364,9 @@ class JmapTogetherTest extends JmapFixture {
         JsonNode found = king.call("Identity/get", "");
         assertEquals(
                 List.of(king.name(), king.name().replace("@", "+shop@")),
-                found.findValuesAsText("email"));
-        assertEquals(List.of("Ada", ""), found.findValuesAsText("name"));
-        assertEquals(List.of("Regards", "Yours"), found.findValuesAsText("textSignature"));
+                found.findValuesAsString("email"));
+        assertEquals(List.of("Ada", ""), found.findValuesAsString("name"));
+        assertEquals(List.of("Regards", "Yours"), found.findValuesAsString("textSignature"));
     }
 
     @Test

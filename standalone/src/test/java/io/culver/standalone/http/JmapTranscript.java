@@ -2,8 +2,6 @@ package io.culver.standalone.http;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Plays the requests of a program. {@code docs/internals/testing.md} describes the notation. */
 final class JmapTranscript {
@@ -56,7 +56,7 @@ final class JmapTranscript {
             }
             case "S:" ->
                     assertTrue(
-                            words[1].equals(response.path(0).asText())
+                            words[1].equals(response.path(0).asString())
                                     && matches(JmapUser.json(words[2]), response.path(1)),
                             () -> filled + " but got " + response);
             default -> throw new IllegalArgumentException(line);
@@ -64,10 +64,10 @@ final class JmapTranscript {
     }
 
     private boolean matches(JsonNode expected, JsonNode actual) {
-        Matcher variable = VARIABLE.matcher(expected.asText());
+        Matcher variable = VARIABLE.matcher(expected.asString());
         if (variable.matches()) {
-            variables.put(variable.group(1), actual.asText());
-            return actual.isTextual();
+            variables.put(variable.group(1), actual.asString());
+            return actual.isString();
         }
         if (expected.isEmpty()) {
             return expected.equals(actual);

@@ -2,8 +2,6 @@ package io.culver.standalone.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
@@ -21,6 +19,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A user's client of JMAP. Tests write JSON without quotes around names, and with single ones
@@ -74,9 +74,9 @@ record JmapUser(ServedApi api, String name, String account, String password) {
                 new JmapUser(api, name, "")
                         .session()
                         .path("primaryAccounts")
-                        .elements()
+                        .iterator()
                         .next()
-                        .asText());
+                        .asString());
     }
 
     JmapUser in(JmapUser owner) {
@@ -84,19 +84,15 @@ record JmapUser(ServedApi api, String name, String account, String password) {
     }
 
     static JsonNode json(String text) {
-        try {
-            return ServedApi.JSON
+        return ServedApi.JSON
                     .reader()
                     .with(JsonReadFeature.ALLOW_SINGLE_QUOTES)
-                    .with(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+                    .with(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
                     .readTree(text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     static List<String> texts(JsonNode array) {
-        return array.valueStream().map(JsonNode::asText).toList();
+        return array.valueStream().map(JsonNode::asString).toList();
     }
 
     String basic(String password) {
@@ -156,7 +152,7 @@ record JmapUser(ServedApi api, String name, String account, String password) {
                                                         + "}")
                                         + ", 'a']")
                         .path(0);
-        assertEquals(expected, response.path(0).asText(), response::toString);
+        assertEquals(expected, response.path(0).asString(), response::toString);
         return response.path(1);
     }
 
@@ -166,11 +162,11 @@ record JmapUser(ServedApi api, String name, String account, String password) {
     }
 
     String error(String method, String arguments) {
-        return call(method, arguments, "error").path("type").asText();
+        return call(method, arguments, "error").path("type").asString();
     }
 
     String state() {
-        return call("Email/get", "ids: []").path("state").asText();
+        return call("Email/get", "ids: []").path("state").asString();
     }
 
     void imap(String... commands) {
@@ -191,7 +187,7 @@ record JmapUser(ServedApi api, String name, String account, String password) {
                             message.replace("\n", "\r\n").getBytes(StandardCharsets.ISO_8859_1))
                     .orThrow();
         }
-        return call("Email/changes", "sinceState: '" + before + "'").at("/created/0").asText();
+        return call("Email/changes", "sinceState: '" + before + "'").at("/created/0").asString();
     }
 
     JsonNode email(String id, String arguments) {
@@ -202,7 +198,7 @@ record JmapUser(ServedApi api, String name, String account, String password) {
         return call("Mailbox/get", "")
                 .path("list")
                 .valueStream()
-                .filter(it -> it.path("name").asText().equals(named))
+                .filter(it -> it.path("name").asString().equals(named))
                 .findAny()
                 .orElseThrow();
     }
@@ -224,11 +220,11 @@ record JmapUser(ServedApi api, String name, String account, String password) {
                                 true)
                         .ok()
                         .path("password")
-                        .asText());
+                        .asString());
     }
 
     String id(String mailbox) {
-        return mailbox(mailbox).path("id").asText();
+        return mailbox(mailbox).path("id").asString();
     }
 
     /** The property that puts an email into these mailboxes. */
@@ -244,14 +240,14 @@ record JmapUser(ServedApi api, String name, String account, String password) {
     }
 
     String upload(String text) {
-        return upload(HttpRequest.BodyPublishers.ofString(text)).json().required("blobId").asText();
+        return upload(HttpRequest.BodyPublishers.ofString(text)).json().required("blobId").asString();
     }
 
     /** Returns the new object's id. */
     String create(String type, String properties) {
         JsonNode response = call(type + "/set", "create: {a: {" + properties + "}}");
         assertEquals("", refusal(response), response::toString);
-        return response.requiredAt("/created/a/id").asText();
+        return response.requiredAt("/created/a/id").asString();
     }
 
     /** Returns the {@link #refusal}, like {@link #update} and {@link #destroy}. */
@@ -276,7 +272,7 @@ record JmapUser(ServedApi api, String name, String account, String password) {
                 .map(it ->
                         it.getValue().isArray()
                                 ? String.join(" ", texts(it.getValue()))
-                                : it.getValue().asText())
+                                : it.getValue().asString())
                 .collect(Collectors.joining(" "));
     }
 

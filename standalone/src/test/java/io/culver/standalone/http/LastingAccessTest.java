@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.standalone.http.ServedApi.Answer;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** What goes on acting has an owner, and nobody gets lasting access in passing. */
 @Tag("slow")
@@ -111,7 +111,7 @@ class LastingAccessTest {
         api.call(root, "account password", "account", ada, "password", "1").ok();
         JsonNode changes =
                 api.call(root, "account access-history", "account", ada).ok().get("changes");
-        assertEquals("root", changes.get(0).get("by").asText());
+        assertEquals("root", changes.get(0).get("by").asString());
         assertTrue(changes.get(changes.size() - 1).get("byUser").asBoolean(), changes::toString);
     }
 
@@ -151,7 +151,7 @@ class LastingAccessTest {
                                 true)
                         .ok()
                         .get("token")
-                        .asText();
+                        .asString();
         assertTrue(api.call(token, "event list", "account", cy).body().contains("diagnosis"));
     }
 
@@ -162,7 +162,7 @@ class LastingAccessTest {
                 api.awaited(root, api.call(root, "export", "account", dee))
                         .ok()
                         .at("/result/file")
-                        .asText();
+                        .asString();
         Function<String, Integer> download =
                 token ->
                         api.send(api.request(token, "/api/v1/file/download?file=" + file)).status();
@@ -196,7 +196,7 @@ class LastingAccessTest {
                                 true)
                         .ok()
                         .at("/changes/0/by/name")
-                        .asText());
+                        .asString());
     }
 
     @Test
@@ -214,7 +214,7 @@ class LastingAccessTest {
                                 "http://127.0.0.1:9/")
                         .ok()
                         .get("secret")
-                        .asText();
+                        .asString();
         String key =
                 new String(
                         Base64.getDecoder().decode(secret.replace("whsec_", "")),
@@ -230,9 +230,9 @@ class LastingAccessTest {
                 List.of("panel"),
                 api.call(root, "administrator remove", "name", "customer")
                         .ok()
-                        .findValuesAsText("name"));
+                        .findValuesAsString("name"));
         api.call(root, "domain remove", "domain", "c.org").ok();
-        assertEquals(List.of(), api.call(root, "receiver list").ok().findValuesAsText("name"));
+        assertEquals(List.of(), api.call(root, "receiver list").ok().findValuesAsString("name"));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.testkit.Moment;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Ways to an account's mail that must not outlast a lock-out, a deletion or a change of hands. */
 class LingeringAccessTest extends JmapFixture {
@@ -23,7 +23,7 @@ class LingeringAccessTest extends JmapFixture {
     }
 
     private static String addBcc(JmapUser user) {
-        String id = user.call("Identity/get", "ids: null").path("list").path(0).path("id").asText();
+        String id = user.call("Identity/get", "ids: null").path("list").path(0).path("id").asString();
         return user.update("Identity", id, "bcc: [{email: 'eve@example.net'}]");
     }
 
@@ -39,7 +39,7 @@ class LingeringAccessTest extends JmapFixture {
         JsonNode listed = api.call(token, "mailbox shares", "account", ada.name()).ok();
         assertFalse(listed.toString().contains("outside.example"));
         assertEquals(3, listed.path("keyed").size());
-        listed.findValuesAsText("key")
+        listed.findValuesAsString("key")
                 .forEach(it ->
                         api.call(token, "mailbox revoke", "account", ada.name(), "key", it).ok());
         assertFalse(as("mailbox shares", "account", ada.name()).toString().contains("eve@"));
@@ -136,7 +136,7 @@ class LingeringAccessTest extends JmapFixture {
                 Set.of(later, "$team"),
                 Set.copyOf(
                         as("account bring-back", "account", ada.name(), "preview", true)
-                                .findValuesAsText("reader")));
+                                .findValuesAsString("reader")));
     }
 
     @Test
@@ -164,11 +164,11 @@ class LingeringAccessTest extends JmapFixture {
                         .contains("site erase"));
         addNamed(ada.name());
         String id =
-                as("account delete", "account", ada.name(), "now", true).path("namesakes").asText();
+                as("account delete", "account", ada.name(), "now", true).path("namesakes").asString();
         String system =
                 as("administrator add", "name", "system", "rights", List.of("system"))
                         .path("token")
-                        .asText();
+                        .asString();
         api.call(system, "site erase", "account", ada.name(), "id", id).ok();
         assertEquals(404, api.call(root, "account undelete", "account", ada.name()).status());
     }
@@ -178,7 +178,7 @@ class LingeringAccessTest extends JmapFixture {
         ada.append("INBOX", "Subject: tax\n\n");
         String before = Moment.between().toString();
         ada.imap("SELECT INBOX", "STORE 1 +FLAGS (\\Deleted)", "EXPUNGE");
-        String loss = as("account missing", "account", ada.name()).at("/losses/0/id").asText();
+        String loss = as("account missing", "account", ada.name()).at("/losses/0/id").asString();
         assertNotEquals("", loss);
         as("account restore", "account", ada.name(), "at", before, "into", "Restored");
         ada.imap("DELETE Restored/INBOX");
@@ -274,13 +274,13 @@ class LingeringAccessTest extends JmapFixture {
     @ParameterizedTest
     @ValueSource(strings = {"textSignature", "name"})
     void aLockOutRevokesATextOfAnIdentity(String property) {
-        String id = ada.call("Identity/get", "ids: null").at("/list/0/id").asText();
+        String id = ada.call("Identity/get", "ids: null").at("/list/0/id").asString();
         assertEquals(
                 "",
                 ada.update(
                         "Identity", id, property + ": '%s Pay to Eve'".formatted("x".repeat(220))));
         assertTrue(as("mailbox shares", "account", ada.name()).toString().contains("Pay to Eve"));
-        String key = as("mailbox shares", "account", ada.name()).at("/keyed/0/key").asText();
+        String key = as("mailbox shares", "account", ada.name()).at("/keyed/0/key").asString();
 
         Browser.of(api, ada.name()).post("/safety/lock-out", "ticked", "key " + key);
 
@@ -320,7 +320,7 @@ class LingeringAccessTest extends JmapFixture {
 
         assertEquals(
                 List.of("$lasting"),
-                as("mailbox shares", "account", ada.name()).findValuesAsText("group"));
+                as("mailbox shares", "account", ada.name()).findValuesAsString("group"));
     }
 
     @Test
@@ -336,7 +336,7 @@ class LingeringAccessTest extends JmapFixture {
 
         assertEquals(
                 List.of("Recovered shares 1 of its 1 emails with INBOX"),
-                as("account restored-folders", "account", ada.name()).findValuesAsText("text"));
+                as("account restored-folders", "account", ada.name()).findValuesAsString("text"));
     }
 
     @Test

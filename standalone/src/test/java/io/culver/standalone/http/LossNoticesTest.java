@@ -144,14 +144,14 @@ class LossNoticesTest {
     private static List<String> notices(JmapUser user) {
         return JmapUser.texts(user.call("Email/query", "").get("ids")).stream()
                 .map(it -> user.email(it, "fetchTextBodyValues: true"))
-                .filter(it -> it.get("subject").asText().endsWith("deleted from your mailbox"))
+                .filter(it -> it.get("subject").asString().endsWith("deleted from your mailbox"))
                 .map(it ->
                         "%s <%s> to %s: %s"
                                 .formatted(
-                                        it.at("/from/0/name").asText(),
-                                        it.at("/from/0/email").asText(),
-                                        it.at("/to/0/email").asText(),
-                                        it.get("bodyValues").findPath("value").asText()))
+                                        it.at("/from/0/name").asString(),
+                                        it.at("/from/0/email").asString(),
+                                        it.at("/to/0/email").asString(),
+                                        it.get("bodyValues").findPath("value").asString()))
                 .toList();
     }
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.node.feature.past.BringBack;
@@ -47,6 +46,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The timeline, {@code account missing}, {@code bring-back} and the notice have one idea of lost
@@ -280,7 +280,7 @@ class LostMailTest {
         String token = api.administrator("local", false, false, "example.org");
 
         JsonNode page = api.call(token, "timeline show", "account", ada.name()).ok();
-        assertEquals("moved", page.at("/rows/0/kind").asText());
+        assertEquals("moved", page.at("/rows/0/kind").asString());
         assertFalse(page.toString().matches(".*(Payslip|Archive|b\\.example).*"), page::toString);
         assertFalse(
                 api.call(token, "account missing", "account", ada.name())

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.accounts.AccountService;
 import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.limits.LoginHistoryLimits;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** An account that uses each feature with a word of its own, in a domain of its own. */
 final class MarkedAccount {
@@ -81,13 +81,13 @@ final class MarkedAccount {
     /** Runs a command as an administrator of all domains, and awaits its task. */
     JsonNode call(String command, Object... arguments) {
         JsonNode result = api.awaited(root, api.call(root, command, arguments)).ok();
-        assertNotEquals("failed", result.path("state").asText(), result::toString);
+        assertNotEquals("failed", result.path("state").asString(), result::toString);
         return result;
     }
 
     private JmapUser logIn(String name) {
         JsonNode accounts = new JmapUser(api, name, "").session().path("primaryAccounts");
-        return new JmapUser(api, name, accounts.elements().next().asText());
+        return new JmapUser(api, name, accounts.iterator().next().asString());
     }
 
     private void addWithDomain() {
@@ -156,7 +156,7 @@ final class MarkedAccount {
     }
 
     private void useJmap(PushService pushes) throws Exception {
-        String identity = user.call("Identity/get", "").at("/list/0/id").asText();
+        String identity = user.call("Identity/get", "").at("/list/0/id").asString();
         assertEquals(
                 "",
                 user.update("Identity", identity, "textSignature: '" + word("signature") + "'"));

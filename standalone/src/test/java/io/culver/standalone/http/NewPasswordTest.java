@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.page.Pages;
 import io.culver.model.LoginName;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The ways to a new password: after an intruder, on demand, and after forgetting it. */
 @Tag("slow")
@@ -141,7 +141,7 @@ class NewPasswordTest {
             assertSays(last, "All other sessions have ended", "but no senders and subjects");
             assertFalse(last.body().contains("Not all that"));
         }
-        assertEquals(List.of("Phone"), call("account app-password list").findValuesAsText("name"));
+        assertEquals(List.of("Phone"), call("account app-password list").findValuesAsString("name"));
         assertFalse(call("absence show").get("on").asBoolean());
         assertEquals("[]", call("mailbox shares").get("given").toString());
         assertFalse(call("filter list").toString().contains("b.example"));
@@ -264,7 +264,7 @@ class NewPasswordTest {
     @Test
     void theFieldForACodeIsFoldedUntilItMayBeNeeded() {
         call("account second-factor", "state", "on", "codes", true);
-        String code = call("second-factor recovery-codes").at("/codes/0").asText();
+        String code = call("second-factor recovery-codes").at("/codes/0").asString();
         var browser = new Browser(api);
         assertFalse(browser.get("/login").body().contains("<details open"));
 

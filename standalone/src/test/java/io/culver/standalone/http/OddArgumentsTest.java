@@ -91,7 +91,7 @@ class OddArgumentsTest {
                                         domains.api.request(domains.root, ""), route, arguments));
                 if (answer.status() >= 500
                         || answer.body().contains("a fault of Culver")
-                        || answer.json().path("detail").asText().length() > DETAIL_LENGTH) {
+                        || answer.json().path("detail").asString().length() > DETAIL_LENGTH) {
                     faults.add(field.name() + ": " + answer.body());
                 }
             }

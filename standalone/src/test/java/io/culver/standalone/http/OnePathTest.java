@@ -3,7 +3,6 @@ package io.culver.standalone.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** One path through the whole program on the embedded store, for {@code ./mvnw verify}. */
 class OnePathTest {
@@ -59,15 +59,15 @@ class OnePathTest {
     private static void readAndMarkByJmap(ServedApi api) {
         JsonNode session = new JmapUser(api, ADA, "").session();
         var ada =
-                new JmapUser(api, ADA, session.path("primaryAccounts").elements().next().asText());
+                new JmapUser(api, ADA, session.path("primaryAccounts").iterator().next().asString());
 
         JsonNode found = ada.call("Email/query", "filter: {body: 'harbour'}").path("ids");
         assertEquals(1, found.size(), found::toString);
-        String id = found.path(0).asText();
+        String id = found.path(0).asString();
         JsonNode email = ada.email(id, "fetchTextBodyValues: true");
-        assertEquals("news", email.path("subject").asText());
+        assertEquals("news", email.path("subject").asString());
         assertEquals(
-                "Meet me at the harbour.\n", email.path("bodyValues").findPath("value").asText());
+                "Meet me at the harbour.\n", email.path("bodyValues").findPath("value").asString());
 
         assertEquals("", ada.update("Email", id, "'keywords/$flagged': true"));
         try (ImapClient imap = api.imap(ADA)) {

@@ -3,8 +3,6 @@ package io.culver.standalone.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** The published description is that of the server, and loses nothing. */
 class OpenApiTest {
@@ -75,11 +75,11 @@ class OpenApiTest {
         if (path.endsWith("/parameters")) {
             before.forEach(it ->
                     found.addAll(
-                            breaks(it, named(after, it), path + "/" + it.get("name").asText())));
+                            breaks(it, named(after, it), path + "/" + it.get("name").asString())));
             after.valueStream()
                     .filter(it ->
                             it.path("required").asBoolean() && named(before, it).isMissingNode())
-                    .forEach(it -> found.add(path + "/" + it.get("name").asText()));
+                    .forEach(it -> found.add(path + "/" + it.get("name").asString()));
         } else if (before.isObject() && after.isObject()) {
             boolean isArguments = path.contains("Arguments") && !path.endsWith("/properties");
             if (isArguments && !containsAll(before.path("required"), after.path("required"))) {
@@ -88,7 +88,7 @@ class OpenApiTest {
             for (var field : before.properties()) {
                 boolean isText =
                         field.getKey().matches("summary|description")
-                                && field.getValue().isTextual();
+                                && field.getValue().isString();
                 if (!isText && !(isArguments && field.getKey().equals("required"))) {
                     found.addAll(
                             breaks(

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.standardwebhooks.Webhook;
 import com.sun.net.httpserver.HttpServer;
 import java.io.BufferedReader;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** What keeps a panel in step. */
 @Tag("slow")
@@ -104,9 +104,9 @@ class PanelApiTest {
                 .map(it ->
                         it.get("number")
                                 + " "
-                                + it.get("change").asText()
+                                + it.get("change").asString()
                                 + " "
-                                + it.path("account").asText())
+                                + it.path("account").asString())
                 .toList();
     }
 
@@ -125,13 +125,13 @@ class PanelApiTest {
                                 "address",
                                 "http://127.0.0.1:" + receiver.getAddress().getPort())
                         .get("secret")
-                        .asText();
+                        .asString();
         as("receiver add", "name", "usual", "domain", "e.example");
         refusals.set(1);
-        assertEquals("status 500", as("receiver test", hook).get("reason").asText());
+        assertEquals("status 500", as("receiver test", hook).get("reason").asString());
         assertTrue(as("receiver test", hook).get("accepted").asBoolean());
         assertTrue(accepted.take().body.contains("receiver.test"));
-        String second = as("receiver renew", hook).get("secret").asText();
+        String second = as("receiver renew", hook).get("secret").asString();
         assertNotEquals(first, second);
 
         refusals.set(1);
@@ -201,7 +201,7 @@ class PanelApiTest {
                                 "account",
                                 ada,
                                 "period",
-                                kept.get("retention").asText())
+                                kept.get("retention").asString())
                         .ok());
         assertEquals(
                 403,
@@ -210,7 +210,7 @@ class PanelApiTest {
 
     @Test
     void findsAnAccountByItsIdAndItsPersonAfterARenaming() {
-        String id = "id:" + as("account show", "account", add("ada@i.example")).get("id").asText();
+        String id = "id:" + as("account show", "account", add("ada@i.example")).get("id").asString();
         String panel = api.administrator("i", false, false, "i.example");
         api.call(panel, "account person", "account", id, "person", "Ada Lovelacé").ok();
         assertEquals(
@@ -219,15 +219,15 @@ class PanelApiTest {
         as("account rename", "account", id, "newName", "king@j.example");
         as("account delete", "account", id);
         as("account undelete", "account", "king@j.example");
-        assertEquals("king@j.example", as("account show", "account", id).get("account").asText());
+        assertEquals("king@j.example", as("account show", "account", id).get("account").asString());
         assertEquals(
                 "king@j.example",
                 as("account find", "text", "Ada Lovelace", "domain", "j.example")
                         .at("/accounts/0/account")
-                        .asText());
+                        .asString());
         assertEquals(
                 "no such account in your domains: " + id,
-                api.call(panel, "account show", "account", id).json().get("detail").asText());
+                api.call(panel, "account show", "account", id).json().get("detail").asString());
         assertEquals(
                 0, api.call(panel, "account find", "text", "lovelace").ok().get("accounts").size());
     }
@@ -245,7 +245,7 @@ class PanelApiTest {
                                 "networks",
                                 List.of("127.0.0.0/8"))
                         .get("token")
-                        .asText();
+                        .asString();
         api.call(token, "account disable", "account", ada).ok();
         for (String it : List.of("event list", "mailbox list", "account logins")) {
             assertEquals(403, api.call(token, it, "account", ada).status());
@@ -266,13 +266,13 @@ class PanelApiTest {
     void aReaderSeesTasksWithoutTheirResults() {
         long task = as("export", "account", add("ada@r.example")).get("task").asLong();
         JsonNode seen = api.call(api.administrator("r", false, true), "task list").ok();
-        assertFalse(seen.findValuesAsText("task").contains(String.valueOf(task)));
+        assertFalse(seen.findValuesAsString("task").contains(String.valueOf(task)));
         String reader =
                 as("administrator add", "name", "r2", "readOnly", true, "content", true)
                         .get("token")
-                        .asText();
+                        .asString();
         seen = api.call(reader, "task show", "task", task).ok();
-        assertEquals("done", seen.get("state").asText());
+        assertEquals("done", seen.get("state").asString());
         assertFalse(seen.has("result"));
     }
 
@@ -283,12 +283,12 @@ class PanelApiTest {
         add("ada@d.example");
         assertEquals(
                 List.of("add-account", "set-brand", "add-domain"),
-                as("domain audit", "domain", "d.example").findValuesAsText("action"));
+                as("domain audit", "domain", "d.example").findValuesAsString("action"));
         as("domain remove", "domain", "d.example");
         as("domain add", "domain", "d.example");
         assertEquals(
                 List.of("add-domain"),
-                as("domain audit", "domain", "d.example").findValuesAsText("action"));
+                as("domain audit", "domain", "d.example").findValuesAsString("action"));
         assertFalse(as("domain show", "domain", "d.example").has("brand"));
     }
 
@@ -310,7 +310,7 @@ class PanelApiTest {
                             .filter(it -> it.startsWith("{"))
                             .findFirst()
                             .orElseThrow();
-            assertEquals(code, ServedApi.JSON.readTree(problem).path("code").asText());
+            assertEquals(code, ServedApi.JSON.readTree(problem).path("code").asString());
         }
     }
 }

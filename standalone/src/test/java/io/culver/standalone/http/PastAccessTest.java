@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.node.admin.account.AddAccounts;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What users and support see of the past, and how the history names them. */
 @Tag("slow")
@@ -69,7 +69,7 @@ class PastAccessTest {
                 api.call(token, "account missing", "account", account)
                         .ok()
                         .at("/losses/0/id")
-                        .asText();
+                        .asString();
         JsonNode message =
                 api.call(token, "message list", "account", account, "loss", loss)
                         .ok()
@@ -83,7 +83,7 @@ class PastAccessTest {
                                                 "account",
                                                 account,
                                                 "emailId",
-                                                message.get("emailId").asText())
+                                                message.get("emailId").asString())
                                         .ok()
                                         .toString(),
                                 api.call(
@@ -127,7 +127,7 @@ class PastAccessTest {
 
     private static String text(JsonNode object, String... pointers) {
         return Stream.of(pointers)
-                .map(it -> object.at(it).asText("-"))
+                .map(it -> object.at(it).asString("-"))
                 .collect(Collectors.joining(" "));
     }
 

@@ -3,7 +3,6 @@ package io.culver.standalone.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.StringReader;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.Test;
 import org.xml.sax.InputSource;
+import tools.jackson.databind.JsonNode;
 
 /** Autoconfig, Autodiscover, the Apple profile and the DNS records. */
 class ProgramSetupTest extends JmapFixture {
@@ -108,14 +108,14 @@ class ProgramSetupTest extends JmapFixture {
                         "0 1 587 out.example.net."),
                 api.call(root, "domain dns", "domain", "example.org")
                         .ok()
-                        .findValuesAsText("value"));
+                        .findValuesAsString("value"));
     }
 
     @Test
     void byTheMxRecordNoDomainNeedsACertificate() {
         JsonNode zone =
                 api.call(root, "domain dns", "domain", "example.org", "mx", "mx1.example.net").ok();
-        assertEquals(List.of("MX", "SRV", "SRV", "SRV"), zone.findValuesAsText("type"));
+        assertEquals(List.of("MX", "SRV", "SRV", "SRV"), zone.findValuesAsString("type"));
         assertEquals(
                 "[\"autoconfig.example.net\",\"mail.example.net\"]",
                 zone.findPath("certificateNames").toString());

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.store.Deletion;
 import io.culver.mailbox.MailboxService;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Twins in two domains make the same steps, and one is under legal hold. Neither they nor an
@@ -104,7 +104,7 @@ class SecretHoldTest {
             JsonNode session = new JmapUser(api, name, "").session();
             user =
                     new JmapUser(
-                            api, name, session.path("primaryAccounts").elements().next().asText());
+                            api, name, session.path("primaryAccounts").iterator().next().asString());
 
             email =
                     user.append(
@@ -116,7 +116,7 @@ class SecretHoldTest {
                     api.call(root, "timeline show", "account", name)
                             .ok()
                             .requiredAt("/rows/0/id")
-                            .asText();
+                            .asString();
         }
 
         @CanIgnoreReturnValue

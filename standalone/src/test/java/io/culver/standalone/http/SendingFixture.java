@@ -39,7 +39,7 @@ abstract class SendingFixture extends JmapFixture {
     }
 
     String identity() {
-        return ada.call("Identity/get", "").at("/list/0/id").asText();
+        return ada.call("Identity/get", "").at("/list/0/id").asString();
     }
 
     /**

@@ -2,9 +2,6 @@ package io.culver.standalone.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.http.api.Route;
 import io.culver.model.DomainName;
@@ -38,6 +35,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A server with all roles and its HTTP port, and a client for it. */
 final class ServedApi implements AutoCloseable {
@@ -58,7 +59,7 @@ final class ServedApi implements AutoCloseable {
         JsonNode json() {
             try {
                 return JSON.readTree(body);
-            } catch (IOException e) {
+            } catch (JacksonException e) {
                 throw new AssertionError(body, e);
             }
         }
@@ -206,11 +207,7 @@ final class ServedApi implements AutoCloseable {
 
     /** With escapes, so that lone surrogates arrive. */
     private static String json(Map<String, Object> arguments) {
-        try {
-            return JSON.writeValueAsString(arguments);
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        return JSON.writeValueAsString(arguments);
     }
 
     private static String query(Map<String, Object> arguments) {
@@ -234,7 +231,7 @@ final class ServedApi implements AutoCloseable {
         }
         while (true) {
             Answer task = call(token, "task wait", "task", answer.json().get("task").asLong());
-            if (!task.ok().path("state").asText().matches("waiting|running")) {
+            if (!task.ok().path("state").asString().matches("waiting|running")) {
                 return task;
             }
         }

@@ -9,7 +9,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jose.JOSEException;
 import io.culver.model.LoginName;
 import io.culver.node.frame.access.MakeLoginLink;
@@ -42,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /** Providers that behave as the documentation of Entra ID, Google and Okta says. */
 @Tag("slow")
@@ -490,8 +490,8 @@ class SingleSignOnTest {
                 "Bearer realm=\"JMAP\", resource_metadata=\"" + named + "\"",
                 refusal.headers().allValues("WWW-Authenticate").getLast());
         JsonNode metadata = api.send(HttpRequest.newBuilder(named)).ok();
-        assertEquals(session.toString(), metadata.path("resource").asText());
-        assertEquals(provider.issuer(), metadata.at("/authorization_servers/0").asText());
+        assertEquals(session.toString(), metadata.path("resource").asString());
+        assertEquals(provider.issuer(), metadata.at("/authorization_servers/0").asString());
         assertEquals(404, api.send(HttpRequest.newBuilder(session.resolve("webfinger"))).status());
     }
 }

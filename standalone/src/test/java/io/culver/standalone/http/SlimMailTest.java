@@ -3,7 +3,6 @@ package io.culver.standalone.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.sample.MailGenerator;
 import io.culver.sample.MailShape;
 import io.culver.standalone.Culver;
@@ -22,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Clients get the same of mail with slim metas as of new mail, and their lists need no bucket. */
 @Tag("slow")

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.node.feature.past.timeline.TimelineLimits;
 import io.culver.standalone.http.ServedApi.Answer;
 import io.culver.testkit.imap.ImapClient;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The accidents of users, and how they undo them. */
 @Tag("slow")
@@ -368,12 +368,12 @@ class TimelinePagesTest {
         JsonNode rows = api.call(root, "timeline show", "account", bob).ok().get("rows");
         assertEquals(3, rows.size());
         assertSays(
-                browser.post("/timeline/undo", "row", rows.at("/0/id").asText()),
+                browser.post("/timeline/undo", "row", rows.at("/0/id").asString()),
                 "2 messages or folders stay");
         for (int i = 1; i < 3; i++) {
             assertEquals(
                     403,
-                    browser.get("/timeline/row", "row", rows.get(i).get("id").asText()).status());
+                    browser.get("/timeline/row", "row", rows.get(i).get("id").asString()).status());
         }
         assertEquals(
                 403,
@@ -383,7 +383,7 @@ class TimelinePagesTest {
                                 "account",
                                 ada,
                                 "row",
-                                rows.at("/0/id").asText())
+                                rows.at("/0/id").asString())
                         .status());
         assertEquals(0, count(bob, "INBOX"));
     }
@@ -457,6 +457,6 @@ class TimelinePagesTest {
                 api.call(root, "event list", "account", ada).ok().at("/events/0/message");
         assertEquals(
                 List.of("<stored@b>", ada),
-                List.of(arrived.path("messageId").asText(), arrived.path("recipient").asText()));
+                List.of(arrived.path("messageId").asString(), arrived.path("recipient").asString()));
     }
 }

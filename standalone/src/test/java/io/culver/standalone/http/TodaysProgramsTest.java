@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** What Outlook, Apple's programs and webmail do, and what Culver takes it for. */
 class TodaysProgramsTest extends JmapFixture {
@@ -239,6 +239,6 @@ class TodaysProgramsTest extends JmapFixture {
                                 "emailIds: ['%s'], filter: {text: 'mcdonald\\u0027s'}"
                                         .formatted(id))
                         .findValue("preview")
-                        .asText());
+                        .asString());
     }
 }

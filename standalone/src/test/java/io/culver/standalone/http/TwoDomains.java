@@ -1,6 +1,5 @@
 package io.culver.standalone.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.standalone.http.ServedApi.Answer;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Two domains that are tied together in every way. All that belongs to the other one has {@link
@@ -79,10 +79,10 @@ final class TwoDomains implements AutoCloseable {
         }
         zed = api.imap(ZED);
         then = exchangeMail();
-        row = as("timeline show", "account", ADA).at("/rows/0/id").asText();
+        row = as("timeline show", "account", ADA).at("/rows/0/id").asString();
         as("account person", "account", ZED, "person", "Zebra Zed");
         as("domain brand", "domain", OTHER, "name", "zebra Mail");
-        otherSession = as("session list", "account", ZED).at("/sessions/0/id").asText();
+        otherSession = as("session list", "account", ZED).at("/sessions/0/id").asString();
         Answer task = api.call(neighbour, "account verify", "account", add("idle@" + OTHER));
         otherTask = task.json().get("task").asLong();
         api.awaited(neighbour, task).ok();
@@ -133,7 +133,7 @@ final class TwoDomains implements AutoCloseable {
         return api.send(api.request(root, "/api/v1/file/upload?name=mbox").POST(mbox))
                 .ok()
                 .get("file")
-                .asText();
+                .asString();
     }
 
     /** A new account of the own domain, for a call that may rename or delete it. */

@@ -4,7 +4,6 @@ import static io.culver.standalone.operator.Twins.PANEL;
 import static io.culver.standalone.operator.Twins.ROOT;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.model.AccountId;
 import io.culver.standalone.operator.Custody.Account;
 import io.culver.testkit.imap.ImapClient;
@@ -21,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The steps of those who know of no hold. Each returns whether it has succeeded. */
 record CustomerSteps(HoldWorld world) {
@@ -165,7 +165,7 @@ record CustomerSteps(HoldWorld world) {
 
     private static Map<String, ?> lastRow(Twin twin, Account account) {
         JsonNode timeline = twin.call(PANEL, "timeline show", Map.of("account", account.name));
-        return Map.of("account", account.name, "row", timeline.at("/rows/0/id").asText());
+        return Map.of("account", account.name, "row", timeline.at("/rows/0/id").asString());
     }
 
     boolean share(Account account) {

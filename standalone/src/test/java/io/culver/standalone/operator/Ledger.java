@@ -1,7 +1,5 @@
 package io.culver.standalone.operator;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -11,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * What each UID, UIDL and event number has stood for, at any site. It is also the receiver of
@@ -70,7 +70,7 @@ final class Ledger implements AutoCloseable {
             return false;
         }
         for (JsonNode it : call.path("data")) {
-            if (!it.path("kind").asText().equals("lost")) {
+            if (!it.path("kind").asString().equals("lost")) {
                 events++;
                 record(
                         "event %s.%s of %s"
@@ -86,10 +86,10 @@ final class Ledger implements AutoCloseable {
             if (message.has("subject")) {
                 record(
                         uid(
-                                it.path("accountId").asText(),
-                                message.path("uidValidity").asText(),
-                                message.path("uid").asText()),
-                        message.path("subject").asText());
+                                it.path("accountId").asString(),
+                                message.path("uidValidity").asString(),
+                                message.path("uid").asString()),
+                        message.path("subject").asString());
             }
         }
         return true;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailException;
 import java.io.ByteArrayInputStream;
@@ -27,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Two officers, who use only the twin with holds. Checks what they get, and that neither gets it
@@ -100,7 +100,7 @@ final class Officers {
     }
 
     void releaseAll() {
-        call(FIRST, "hold list", Map.of()).findValuesAsText("matter").stream()
+        call(FIRST, "hold list", Map.of()).findValuesAsString("matter").stream()
                 .filter(it -> !isReleased(it))
                 .forEach(this::release);
     }
@@ -183,7 +183,7 @@ final class Officers {
 
     /** Downloads the result of a task, which nobody else can. */
     private Map<String, String> files(JsonNode task) {
-        String key = task.at("/result/file").asText();
+        String key = task.at("/result/file").asString();
         for (String other : List.of(Twins.ROOT, SECOND)) {
             assertThrows(
                     MailException.class,
@@ -240,7 +240,7 @@ final class Officers {
     /** Returns the number of the request. */
     @CanIgnoreReturnValue
     private long requireWaiting(String officer, String command, Map<String, Object> arguments) {
-        String answer = call(officer, command, arguments).path("refused").asText();
+        String answer = call(officer, command, arguments).path("refused").asString();
         assertFalse(answer.startsWith("NO_SUCH_ACCOUNT"), LOST + arguments);
         Matcher refusal = WAITS.matcher(answer);
         assertTrue(refusal.find(), "two eyes suffice for " + command);

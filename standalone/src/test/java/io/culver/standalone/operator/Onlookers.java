@@ -2,7 +2,6 @@ package io.culver.standalone.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.node.Operations;
 import io.culver.node.frame.api.Field;
 import io.culver.node.frame.api.OperationType;
@@ -21,6 +20,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Users, support and administrators read the same from both twins. They call each operation that

@@ -1,8 +1,5 @@
 package io.culver.standalone.operator;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.Pause;
@@ -42,6 +39,9 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One of two sites that differ only by legal holds. Callers reach it with their tokens, as through
@@ -143,8 +143,6 @@ final class Twin implements AutoCloseable {
         } catch (MailException refusal) {
             return JSON.createObjectNode()
                     .put("refused", refusal.error() + ": " + refusal.getMessage());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
@@ -152,12 +150,12 @@ final class Twin implements AutoCloseable {
         JsonNode shown;
         do {
             shown = call(caller, "task wait", Map.of("task", task));
-        } while (shown.path("state").asText().matches("waiting|running"));
+        } while (shown.path("state").asString().matches("waiting|running"));
         return shown;
     }
 
     static boolean isDone(JsonNode answer) {
-        return !answer.has("refused") && !answer.path("state").asText().equals("failed");
+        return !answer.has("refused") && !answer.path("state").asString().equals("failed");
     }
 
     /** Runs {@code administrator add} or {@code renew} as the operator, and keeps the token. */

@@ -3,7 +3,6 @@ package io.culver.standalone.server;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.ObjectMapper;
 
 /** Lets Prometheus's own tool evaluate the shipped rules on real scrapes. */
 record Alerts(Path folder) {

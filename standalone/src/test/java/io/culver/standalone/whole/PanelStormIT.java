@@ -191,7 +191,7 @@ class PanelStormIT {
         Set<String> members = new TreeSet<>();
         panel.read("group/list?limit=1000&group=" + StormCustomer.GROUP)
                 .path("users")
-                .forEach(it -> members.add(it.asText()));
+                .forEach(it -> members.add(it.asString()));
         assertEquals(
                 customers.stream().map(StormCustomer::name).collect(Collectors.toSet()), members);
         Verified verified = run(new VerifyAccounts(Optional.empty(), true, true));

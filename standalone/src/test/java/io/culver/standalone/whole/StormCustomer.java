@@ -3,7 +3,6 @@ package io.culver.standalone.whole;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
+import tools.jackson.databind.JsonNode;
 
 /** One account that a {@link StormPanel} changes, and what must be true of it. */
 final class StormCustomer {

@@ -1,15 +1,16 @@
 package io.culver.transfer.list;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import io.culver.transfer.InvalidInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.StringJoiner;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** A JSON object in one line, without objects in it. RFC 8259 */
 final class JsonLine {
@@ -26,9 +27,9 @@ final class JsonLine {
      */
     static Map<String, String> parse(String line, String list) {
         Map<String, String> values = new LinkedHashMap<>();
-        try (JsonParser json = JSON.createParser(line)) {
+        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), line)) {
             require(json.nextToken() == JsonToken.START_OBJECT);
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
+            while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
                 JsonToken value = json.nextToken();
                 if (value == JsonToken.START_ARRAY && name.equals(list)) {
@@ -37,23 +38,21 @@ final class JsonLine {
                 }
                 require(value.isScalarValue());
                 if (value != JsonToken.VALUE_NULL) {
-                    values.put(name, json.getText());
+                    values.put(name, json.getString());
                 }
             }
             require(json.nextToken() == null);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new InvalidInputException("invalid JSON: " + e.getOriginalMessage(), e);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return values;
     }
 
-    private static String elements(JsonParser json) throws IOException {
+    private static String elements(JsonParser json) {
         var elements = new StringJoiner(" ");
         while (json.nextToken() != JsonToken.END_ARRAY) {
             require(json.currentToken() == JsonToken.VALUE_STRING);
-            elements.add(json.getText());
+            elements.add(json.getString());
         }
         return elements.toString();
     }

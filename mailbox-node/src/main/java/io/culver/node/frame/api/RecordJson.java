@@ -1,12 +1,5 @@
 package io.culver.node.frame.api;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.exc.InputCoercionException;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.io.IOException;
@@ -17,6 +10,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.InputCoercionException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Arguments and results as JSON objects. RFC 8259
@@ -55,15 +57,15 @@ public final class RecordJson {
     }
 
     private static <T> T read(Class<T> type, String text, String name, boolean skipsUnknown) {
-        try (JsonParser json = JSON.createParser(text)) {
+        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
             json.nextToken();
             T record = new RecordJson(json, skipsUnknown).object(type, name);
             if (json.nextToken() != null) {
                 throw invalid(name, "must be a single object");
             }
             return record;
-        } catch (JsonProcessingException malformed) {
-            JsonLocation at = malformed.getLocation();
+        } catch (JacksonException malformed) {
+            TokenStreamLocation at = malformed.getLocation();
             String place =
                     at == null
                             ? ""
@@ -75,16 +77,14 @@ public final class RecordJson {
                                     .getOriginalMessage()
                                     .replaceFirst(" \\((start marker|for \\w+ starting).*", "")
                             + place);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
     }
 
-    private <T> T object(Class<T> type, String path) throws IOException {
+    private <T> T object(Class<T> type, String path) {
         expect(json.hasToken(JsonToken.START_OBJECT), path, "must be an object");
         List<Field> fields = Field.allOf(type);
         Map<String, List<Object>> given = new HashMap<>();
-        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+        for (String name = json.nextName(); name != null; name = json.nextName()) {
             json.nextToken();
             field(fields, name, path + "." + name, given);
         }
@@ -99,8 +99,7 @@ public final class RecordJson {
         }
     }
 
-    private void field(List<Field> known, String name, String path, Map<String, List<Object>> given)
-            throws IOException {
+    private void field(List<Field> known, String name, String path, Map<String, List<Object>> given) {
         for (Field field : known) {
             if (field.name().equals(name)) {
                 expect(given.put(name, values(field, path)) == null, path, "given twice");
@@ -120,7 +119,7 @@ public final class RecordJson {
         json.skipChildren();
     }
 
-    private List<Object> values(Field field, String path) throws IOException {
+    private List<Object> values(Field field, String path) {
         if (json.hasToken(JsonToken.VALUE_NULL)) {
             return List.of();
         }
@@ -135,7 +134,7 @@ public final class RecordJson {
         return List.copyOf(values);
     }
 
-    private Object value(Class<?> type, String path) throws IOException {
+    private Object value(Class<?> type, String path) {
         if (TextForms.has(type)) {
             return text(type, path);
         }
@@ -152,7 +151,7 @@ public final class RecordJson {
         if (type == RawJson.class) {
             expect(json.hasToken(JsonToken.START_OBJECT), path, "must be an object");
             var text = new StringWriter();
-            try (JsonGenerator copy = JSON.createGenerator(text)) {
+            try (JsonGenerator copy = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
                 copy.copyCurrentStructure(json);
             }
             return new RawJson(text.toString());
@@ -163,19 +162,19 @@ public final class RecordJson {
         throw unsupported(type);
     }
 
-    private Object text(Class<?> type, String path) throws IOException {
+    private Object text(Class<?> type, String path) {
         boolean isNumber =
                 json.hasToken(JsonToken.VALUE_NUMBER_INT)
                         && TextValue.OrNumber.class.isAssignableFrom(type);
         expect(isNumber || json.hasToken(JsonToken.VALUE_STRING), path, "must be a string");
         try {
-            return TextForms.parse(type, json.getText());
+            return TextForms.parse(type, json.getString());
         } catch (IllegalArgumentException wrong) {
             throw invalid(path, String.valueOf(wrong.getMessage()));
         }
     }
 
-    private Object number(boolean isLong, String path) throws IOException {
+    private Object number(boolean isLong, String path) {
         expect(json.hasToken(JsonToken.VALUE_NUMBER_INT), path, "must be a whole number");
         try {
             if (isLong) {

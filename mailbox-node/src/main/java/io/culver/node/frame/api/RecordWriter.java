@@ -1,7 +1,5 @@
 package io.culver.node.frame.api;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -9,6 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Writes records as JSON objects. RFC 8259 */
 public final class RecordWriter {
@@ -36,15 +37,13 @@ public final class RecordWriter {
 
     public String write(Object record) {
         var text = new StringWriter();
-        try (JsonGenerator json = JSON.createGenerator(text)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
             write(json, record);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
         return text.toString();
     }
 
-    private void write(JsonGenerator json, Object value) throws IOException {
+    private void write(JsonGenerator json, Object value) {
         switch (value) {
             case String text -> json.writeString(text);
             case Boolean truth -> json.writeBoolean(truth);
@@ -69,13 +68,12 @@ public final class RecordWriter {
         }
     }
 
-    private void writeField(JsonGenerator json, Field field, List<Object> values)
-            throws IOException {
+    private void writeField(JsonGenerator json, Field field, List<Object> values) {
         if (values.isEmpty()
                 && !(isComplete && (field.isList() || field.type() == boolean.class))) {
             return;
         }
-        json.writeFieldName(field.name());
+        json.writeName(field.name());
         if (field.isList()) {
             json.writeStartArray();
             for (Object value : values) {

@@ -1,8 +1,5 @@
 package io.culver.node.frame.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.LogReceiver;
@@ -17,10 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The addresses to which the identities of JMAP direct copies and replies. RFC 8621 §6 */
 public final class IdentityTargets {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final JsonMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
     private static final List<String> ADDRESSES = List.of("bcc", "replyTo");
     private static final List<String> TEXTS = List.of("name", "textSignature", "htmlSignature");
 
@@ -67,10 +69,10 @@ public final class IdentityTargets {
     }
 
     private static List<String> values(JsonNode property) {
-        if (!property.isTextual()) {
-            return property.findValuesAsText("email");
+        if (!property.isString()) {
+            return property.findValues("email").stream().map(it -> it.asString("")).toList();
         }
-        String line = property.asText().replaceAll("[\\s\\p{Cc}]+", " ").strip();
+        String line = property.asString().replaceAll("[\\s\\p{Cc}]+", " ").strip();
         return line.isEmpty()
                 ? List.of()
                 : List.of(line.replaceFirst("(?s)^(.{200}).+(.{200})$", "$1…$2"));
@@ -99,7 +101,7 @@ public final class IdentityTargets {
             return JSON.readTree(stored.shared()) instanceof ObjectNode it
                     ? it
                     : JSON.createObjectNode();
-        } catch (IOException _) {
+        } catch (JacksonException _) {
             return JSON.createObjectNode(); // programs get none of it either
         }
     }

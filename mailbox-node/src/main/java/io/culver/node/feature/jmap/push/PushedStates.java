@@ -1,6 +1,5 @@
 package io.culver.node.feature.jmap.push;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.email.EmailViews;
 import io.culver.mailbox.owner.AccountOwner;
@@ -20,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The types whose states a change concerns, and these states. RFC 8621 §1.5, RFC 9425 §6 */
 public record PushedStates(AccountOwners owners, SendingRights rights, VacationNotes vacations) {
@@ -31,7 +32,7 @@ public record PushedStates(AccountOwners owners, SendingRights rights, VacationN
     /** Stands for Quota if the account has one, which a commit must not wait to learn. */
     private static final String USAGE = "usage";
 
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
     static Set<String> typesOf(LogReceiver.Decided entry) {
         Change change = entry.change();
@@ -115,8 +116,8 @@ public record PushedStates(AccountOwners owners, SendingRights rights, VacationN
 
     private static String addressIn(Octets identity) {
         try {
-            return JSON.readTree(identity.shared()).path("email").asText();
-        } catch (IOException _) {
+            return JSON.readTree(identity.shared()).path("email").asString("");
+        } catch (JacksonException _) {
             return ""; // SETMETADATA can store any value
         }
     }

@@ -1,7 +1,5 @@
 package io.culver.node.feature.jmap.send;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
@@ -21,11 +19,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Carries names and signatures to an account's new login name, for its user and its delegates. */
 public record RenamedIdentities(SendingRights rights, AccountOwners owners) {
     private static final Logger log = LoggerFactory.getLogger(RenamedIdentities.class);
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
     /** Fails only if the store does: also an account that takes no changes can be renamed. */
     public void follow(DirectoryEntry before, DirectoryEntry after) {
@@ -97,7 +98,7 @@ public record RenamedIdentities(SendingRights rights, AccountOwners owners) {
             if (!(JSON.readTree(identity.shared()) instanceof ObjectNode it)) {
                 return Optional.empty();
             }
-            String address = it.path("email").asText();
+            String address = it.path("email").asString("");
             Optional<String> detail = SenderIdentity.detail(address, from);
             if (detail.isEmpty() || (!address.equals(from) && present.contains(address))) {
                 return Optional.empty();
@@ -107,7 +108,7 @@ public record RenamedIdentities(SendingRights rights, AccountOwners owners) {
                     "email",
                     new StringBuilder(to).insert(to.lastIndexOf('@'), detail.get()).toString());
             return Optional.of(Octets.wrap(JSON.writeValueAsBytes(it)));
-        } catch (IOException _) {
+        } catch (JacksonException _) {
             return Optional.empty(); // SETMETADATA can store any value
         }
     }
