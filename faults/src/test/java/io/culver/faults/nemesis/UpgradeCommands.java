@@ -57,6 +57,8 @@ record UpgradeCommands(EarlierVersion version, ClusterProcess newNode, Path fold
             Ended command = runNew(line);
             assertEquals(0, command.status(), line + ": " + command);
         }
+        String refusal = runNew("cluster finalize-upgrade").output();
+        assertTrue(refusal.contains(name + " is upgraded: it runs " + version.number()), refusal);
     }
 
     void assertEarlierCommandLineWorks() throws IOException, InterruptedException {

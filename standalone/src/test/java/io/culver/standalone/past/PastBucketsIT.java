@@ -123,6 +123,7 @@ class PastBucketsIT {
             }
         }
         try (CulverProcess _ = site.start()) {
+PastSite.assertNotFinalized(site.data);
             bucket.takeRequests();
             assertIterableEquals(
                     Files.readAllLines(recording.shown()),

@@ -66,6 +66,7 @@ class PastCopiesIT {
         try (CulverProcess _ = site.start()) {
             assertTrue(site.run("cluster", "status").contains("copy of a backup"));
             site.run("cluster", "adopt");
+PastSite.assertNotFinalized(site.data);
             assertWhole(version, site);
         }
     }
@@ -78,6 +79,7 @@ class PastCopiesIT {
         try (CulverProcess _ = site.start()) {
             assertTrue(site.run("site", "status").contains("role: paused"));
             site.run("site", "promote", "--force");
+PastSite.assertNotFinalized(site.data);
             assertEquals(Files.readAllLines(version.recorded(VALIDITY)), validity(site));
             assertWhole(version, site);
         }

@@ -146,6 +146,7 @@ class PastEncryptionIT {
             throws IOException, InterruptedException {
         try (CulverServer _ = site.startAt(contents.killed().plus(OUTAGE));
                 AdministrationClient client = AdministrationClient.open(site.data)) {
+PastSite.assertNotFinalized(site.data);
             assertIterableEquals(contents.mail(), ShownMail.messagesOf(site.imap, PastMail.ALICE));
             assertEquals(FILE, new String(download(client, contents.file()), UTF_8));
             assertEquals(BLOB, send(jmap(contents.blob())));

@@ -1,5 +1,8 @@
 package io.culver.standalone.past;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.culver.node.admin.cluster.ShowCluster;
 import java.util.HashMap;
 import java.time.Clock;
 import java.time.Duration;
@@ -110,6 +113,13 @@ public final class PastSite {
                 primary.run(version, "site", "add", "north").lines().findFirst().orElseThrow();
         Path file = Files.writeString(data.resolveSibling("invitation"), invitation);
         run(version, "site", "follow", "127.0.0.1:" + primary.sitePort, "--invitation=" + file);
+    }
+
+    /** Opening or restoring the store of an earlier release must not end its rollback. */
+    static void assertNotFinalized(Path data) {
+        try (AdministrationClient administration = AdministrationClient.open(data)) {
+            assertFalse(administration.run(new ShowCluster()).upgrade().orElseThrow().finalized());
+        }
     }
 
     /** Waits until this standby has all that its primary has acknowledged so far. */

@@ -1,6 +1,6 @@
 package io.culver.standalone.past;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -91,13 +91,14 @@ class StandbyUpgradeIT {
             primary.run("account", "pack", "ada", pack);
             primary.run("backup", restored.data.resolve("store").toString());
 
-            assertRefused("MOVE", () -> primary.run("account", "move", "ada", "--to=" + target.data));
-            assertRefused("PACK", () -> target.run(last, "account", "unpack", pack));
-            assertRefused("FOLLOW", () -> target.follow(primary, last));
-            assertEquals("", target.run("account", "list").strip());
+            assertRefused("has the formats of 0.8", () -> primary.run("account", "move", "ada", "--to=" + target.data));
+assertRefused("has the formats of 0.8", () -> primary.run(last, "account", "move", "ada", "--to=" + target.data));
+            assertRefused("is no file of", () -> target.run(last, "account", "unpack", pack));
+            assertRefused("newer release", () -> target.follow(primary, last));
+            assertFalse(target.run(last, "account", "list").contains("ada"));
         }
-        assertRefused("newer Culver", () -> primary.start(last).close());
-        assertRefused("newer Culver", () -> restored.start(last).close());
+        assertRefused("newer Culver (format 8035", () -> primary.start(last).close());
+        assertRefused("newer Culver (format 8035", () -> restored.start(last).close());
     }
 
     private static void assertRefused(String words, Executable step) {

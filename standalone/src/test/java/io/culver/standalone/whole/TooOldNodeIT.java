@@ -63,7 +63,7 @@ class TooOldNodeIT {
         for (ProcessRole role : ProcessRole.values()) {
             CulverProcess process = launch(role);
             process.awaitOutput(refusal);
-            process.awaitOutput("stop all such nodes");
+            process.awaitOutput("stop all such nodes, or upgrade the cluster to 0.7 first");
             if (role == ProcessRole.MAILBOX) {
                 assertNotEquals(0, process.exit());
             }
