@@ -1,5 +1,6 @@
 package io.culver.standalone.past;
 
+import java.util.function.UnaryOperator;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
@@ -21,13 +22,13 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /** Saves a keyspace as CQL statements and loads it again. */
-final class StoredKeyspace implements AutoCloseable {
+public final class StoredKeyspace implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Pattern NO_VALUE = Pattern.compile(", \"\\w+\": null");
 
     private final CqlSession session;
 
-    StoredKeyspace(CassandraNode node) {
+    public StoredKeyspace(CassandraNode node) {
         session =
                 CqlSession.builder()
                         .addContactPoint(node.contactPoint())
@@ -39,7 +40,7 @@ final class StoredKeyspace implements AutoCloseable {
                         .build();
     }
 
-    void save(String name, Path archive) throws IOException {
+    public void save(String name, Path archive) throws IOException {
         try (var out = new GZIPOutputStream(Files.newOutputStream(archive));
                 var text = new PrintWriter(out, false, StandardCharsets.UTF_8)) {
             save(name, text);
@@ -66,9 +67,14 @@ final class StoredKeyspace implements AutoCloseable {
     }
 
     void load(Path archive) throws IOException {
+        load(archive, UnaryOperator.identity());
+    }
+
+    /** Loads a keyspace with a change of each statement. */
+    public void load(Path archive, UnaryOperator<String> change) throws IOException {
         try (var in = new GZIPInputStream(Files.newInputStream(archive));
                 var text = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
-            text.lines().forEach(session::execute);
+            text.lines().map(change).forEach(session::execute);
         }
     }
 

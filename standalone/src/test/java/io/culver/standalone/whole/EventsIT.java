@@ -4,6 +4,9 @@ import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.HexFormat;
+import java.nio.charset.StandardCharsets;
+import io.culver.standalone.past.StoredKeyspace;
 import io.culver.node.feature.webhook.AddReceiver;
 import io.culver.node.feature.webhook.ConfirmEvents;
 import io.culver.node.feature.webhook.Event;
@@ -42,6 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Proof
 class EventsIT {
     private static final int APPENDED_AT_ONCE = 100;
+    private static final int RECORDED = 400;
+    private static final String UPGRADED = "upgraded_events";
     private static final String SETTING = "http: {private-targets: 127.0.0.1}";
 
     @TempDir private Path folder;
@@ -134,41 +139,66 @@ class EventsIT {
     }
 
     /**
-     * Both receivers were added by 0.3, whose nodes stop first. One receiver returns during the
-     * upgrade; the other reads after it.
+     * Version 0.3 has added both receivers, and has left events for them in a recorded store. One
+     * receiver returns between the starts of two nodes; the other reads at the end.
      */
     @Test
     @Timeout(900)
     void eventsThatWaitSurviveAnUpgrade() throws Exception {
-        int inAStep = 200;
-        Path earlier = EarlierVersion.THIRD.checkout();
+        Path archive = EarlierVersion.THIRD.recorded("events.cql.gz");
+        Path address = EarlierVersion.THIRD.recorded("events.txt");
+        try (var keyspace = new StoredKeyspace(CassandraNode.shared())) {
+            if (EarlierVersion.THIRD.isRewritten()) {
+                leaveEvents(Files.createDirectory(folder.resolve("earlier")));
+                keyspace.save(UPGRADED, archive);
+                Files.writeString(address, receiver.address().toString());
+            } else {
+                // The recorded port may be in use. All reserved ports have five digits.
+                String recorded = hex(Files.readString(address));
+                keyspace.load(archive, it -> it.replace(recorded, hex(receiver.address().toString())));
+            }
+        }
         List<Integer> ports = List.of(CulverProcess.freePort(), CulverProcess.freePort());
-        try (var cluster = new Cluster(folder, CassandraNode.shared(), "upgraded_events")) {
-            cluster.route(ports);
-            cluster.configure(SETTING);
-            cluster.use(arguments -> CulverProcess.startIn(earlier, arguments));
-            CulverProcess first = cluster.startMailbox(ports.getFirst());
-            CulverProcess last = cluster.startMailbox(ports.getLast());
-            cluster.startFrontend(ports.getFirst(), port);
-            Path data = Cluster.data(folder, "mailbox", ports.getFirst(), 0);
-            add(data, "called", Optional.of(new ReceiverAddress(receiver.address().toString())));
-            add(data, "fetching", Optional.empty());
-            append(0, inAStep);
-
-            cluster.use(CulverProcess::start);
-            first.kill();
-            append(inAStep, inAStep); // by the node of 0.3
-            last.kill();
+        try (var cluster = upgradedCluster(folder, ports)) {
             cluster.startMailbox(ports.getFirst());
-            append(2 * inAStep, 2 * inAStep); // by the new node
+            cluster.startFrontend(ports.getFirst(), port);
+            append(RECORDED, APPENDED_AT_ONCE);
             receiver.start();
             cluster.startMailbox(ports.getLast());
-            append(4 * inAStep, inAStep);
+            append(RECORDED + APPENDED_AT_ONCE, APPENDED_AT_ONCE);
 
-            await(5 * inAStep);
-            check(5 * inAStep);
-            fetch(data, 5 * inAStep);
+            int count = RECORDED + 2 * APPENDED_AT_ONCE;
+            await(count);
+            check(count);
+            fetch(Cluster.data(folder, "mailbox", ports.getFirst(), 0), count);
         }
+    }
+
+    private static Cluster upgradedCluster(Path folder, List<Integer> ports) throws IOException {
+        var cluster = new Cluster(folder, CassandraNode.shared(), UPGRADED);
+        cluster.route(ports);
+        cluster.configure(SETTING + "\n  mailbox.retention: 36500d");
+        return cluster;
+    }
+
+    private void leaveEvents(Path scratch) throws IOException, InterruptedException {
+        Path earlier = EarlierVersion.THIRD.checkout();
+        int mailboxPort = CulverProcess.freePort();
+        try (var cluster = upgradedCluster(scratch, List.of(mailboxPort))) {
+            cluster.use(arguments -> CulverProcess.startIn(earlier, arguments));
+            CulverProcess node = cluster.startMailbox(mailboxPort);
+            CulverProcess frontend = cluster.startFrontend(mailboxPort, port);
+            Path data = Cluster.data(scratch, "mailbox", mailboxPort, 0);
+            add(data, "called", Optional.of(new ReceiverAddress(receiver.address().toString())));
+            add(data, "fetching", Optional.empty());
+            append(0, RECORDED);
+            node.kill();
+            frontend.kill();
+        }
+    }
+
+    private static String hex(String text) {
+        return HexFormat.of().formatHex(text.getBytes(StandardCharsets.US_ASCII));
     }
 
     private void fetch(Path data, int count) {
