@@ -17,7 +17,7 @@ record SiteUpgrade(StandbyNode node, PrimaryCommands primary) implements Upgrade
             return Optional.of("the primary still runs an earlier release: upgrade it first");
         }
         if (site.role().isReplaced()
-                || node.rows().standbyReport().mark() >= Release.latest().number()) {
+                || node.rows().standbyReport().mark().orElse(0) >= Release.latest().number()) {
             return Optional.empty();
         }
         // A standby that is only invited takes the mark when it joins.

@@ -256,7 +256,7 @@ public record ServedPrimary(
                 pass.leftOut(),
                 true,
                 pass.isEncrypted(),
-                pass.mark());
+                Optional.of(pass.mark()));
     }
 
     /**
