@@ -9,6 +9,7 @@ import io.culver.node.feature.standby.grpc.RemotePrimary;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.SiteConfig;
 import io.culver.node.feature.standby.link.SiteNetwork;
+import io.culver.proto.trust.ChainTrust;
 import io.culver.standalone.config.SiteSettings;
 import io.culver.standalone.config.StoreKind;
 import io.grpc.ChannelCredentials;
@@ -22,7 +23,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.cert.CertificateException;
@@ -32,8 +32,6 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.X509ExtendedTrustManager;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.cert.X509CertificateHolder;
 
@@ -148,7 +146,7 @@ record SitePort(ProcessParts process) implements SiteNetwork {
     }
 
     /** Trusts one certificate, under any name and at any time. */
-    private static final class Pinned extends X509ExtendedTrustManager {
+    private static final class Pinned extends ChainTrust {
         private final String fingerprint;
 
         Pinned(String fingerprint) {
@@ -164,38 +162,9 @@ record SitePort(ProcessParts process) implements SiteNetwork {
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
-                throws CertificateException {
-            checkServerTrusted(chain, type);
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
-                throws CertificateException {
-            checkServerTrusted(chain, type);
-        }
-
-        @Override
         public void checkClientTrusted(X509Certificate[] chain, String type)
                 throws CertificateException {
             throw new CertificateException("standbys have tokens");
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
-                throws CertificateException {
-            checkClientTrusted(chain, type);
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
-                throws CertificateException {
-            checkClientTrusted(chain, type);
-        }
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
         }
     }
 }

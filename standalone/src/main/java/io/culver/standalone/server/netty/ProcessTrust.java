@@ -1,14 +1,13 @@
 package io.culver.standalone.server.netty;
 
+import io.culver.proto.trust.ChainTrust;
 import io.culver.proto.trust.ProcessName;
 import io.culver.proto.trust.ProcessRole;
-import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.X509ExtendedTrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Accepts processes of certain roles, whose certificates the same authority has issued. Names and
  * addresses of hosts do not matter, as processes move.
  */
-final class ProcessTrust extends X509ExtendedTrustManager {
+final class ProcessTrust extends ChainTrust {
     private static final Logger log = LoggerFactory.getLogger(ProcessTrust.class);
 
     private final Supplier<ProcessCertificate> own;
@@ -62,24 +61,6 @@ final class ProcessTrust extends X509ExtendedTrustManager {
         }
     }
 
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String keyExchange, Socket socket)
-            throws CertificateException {
-        checkClientTrusted(chain, keyExchange);
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String keyExchange, SSLEngine engine)
-            throws CertificateException {
-        checkClientTrusted(chain, keyExchange);
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String keyExchange, Socket socket)
-            throws CertificateException {
-        checkServerTrusted(chain, keyExchange);
-    }
-
     /** Logs refusals: a caller learns only that the node is unavailable. */
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String keyExchange, SSLEngine engine)
@@ -93,10 +74,5 @@ final class ProcessTrust extends X509ExtendedTrustManager {
                     .log("Node has no valid certificate; it is not used");
             throw e;
         }
-    }
-
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-        return new X509Certificate[0]; // processes have one certificate, so need no hint
     }
 }
