@@ -144,8 +144,7 @@ public final class Submissions {
                                     envelope);
         } catch (MailException failure) {
             throw failure.error() == MailError.OUTCOME_UNKNOWN
-                    ? new MailException(
-                            failure.error(), "The mail may have left: " + failure.getMessage())
+                    ? failure.withText("The mail may have left: " + failure.getMessage())
                     : failure;
         }
         ObjectNode sent =
