@@ -1,7 +1,6 @@
 package io.culver.standalone.command;
 
 import io.culver.model.LoginName;
-import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.Secret;
 import io.culver.node.admin.sieve.ShowSieveLimits;
@@ -222,14 +221,9 @@ final class RemoteImport {
                 new RemoteLogin(there, Optional.ofNullable(master), secret), here);
     }
 
-    /** With the limits of the service. Those of earlier versions are the standard ones. */
+    /** With the limits of the service. */
     private static SieveLanguage language(AdministrationClient client) {
-        try {
-            return new SieveLanguage(
-                    new OperationsClient(client.channel()).run(new ShowSieveLimits()),
-                    true); // it gives no warnings
-        } catch (MailException _) {
-            return new SieveLanguage();
-        }
+        var limits = new OperationsClient(client.channel()).run(new ShowSieveLimits());
+        return new SieveLanguage(limits, true); // it gives no warnings
     }
 }
