@@ -9,7 +9,6 @@ import io.culver.imap.netty.Proxies;
 import io.culver.imap.netty.TlsFiles;
 import io.culver.imap.protocol.LoginConfig;
 import io.culver.model.NameForm;
-import io.culver.model.Network;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -58,46 +57,6 @@ public record ImapConfig(
         if (tlsPort.isPresent() && certificate.isEmpty()) {
             throw new IllegalArgumentException("a TLS port needs a certificate");
         }
-    }
-
-    /** With the standard form of mailbox names, and no proxies but these load balancers. */
-    public ImapConfig(
-            InetAddress bindAddress,
-            OptionalInt port,
-            OptionalInt tlsPort,
-            Optional<TlsFiles> certificate,
-            boolean insecureLogin,
-            boolean unauthenticate,
-            boolean i18nLevel,
-            LoginConfig login,
-            List<Network> balancers,
-            AdmissionConfig admission,
-            Timeouts timeouts,
-            UploadConfig uploads,
-            MessageLimitConfig messageLimits,
-            DrainConfig drain) {
-        this(
-                bindAddress,
-                port,
-                tlsPort,
-                certificate,
-                insecureLogin,
-                unauthenticate,
-                i18nLevel,
-                login,
-                new Proxies(balancers, List.of(), List.of()),
-                admission,
-                timeouts,
-                uploads,
-                messageLimits,
-                drain,
-                NameForm.STANDARD,
-                Optional.empty(),
-                List.of());
-    }
-
-    public ImapConfig with(NameForm other) {
-        return with(other, jmapSession);
     }
 
     public ImapConfig with(NameForm other, Optional<String> session) {

@@ -9,7 +9,9 @@ import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
+import io.culver.imap.netty.Proxies;
 import io.culver.imap.protocol.LoginConfig;
+import io.culver.model.NameForm;
 import io.culver.testkit.imap.ImapClient;
 import java.net.InetAddress;
 import java.util.List;
@@ -42,12 +44,15 @@ class DisabledFeaturesTest {
                 false,
                 false,
                 LoginConfig.STANDARD,
-                List.of(),
+                new Proxies(List.of(), List.of(), List.of()),
                 AdmissionConfig.STANDARD,
                 Timeouts.STANDARD,
                 new UploadConfig(UploadConfig.STANDARD.message(), false),
                 MessageLimitConfig.UNLIMITED,
-                DrainConfig.AT_ONCE);
+                DrainConfig.AT_ONCE,
+                NameForm.STANDARD,
+                Optional.empty(),
+                List.of());
     }
 
     @BeforeEach

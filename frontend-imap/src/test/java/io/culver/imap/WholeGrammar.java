@@ -8,12 +8,14 @@ import io.culver.imap.limits.LimitHits;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
+import io.culver.imap.netty.Proxies;
 import io.culver.imap.protocol.Grammar;
 import io.culver.imap.store.LoginResult;
 import io.culver.imap.store.MailStore;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.NameForm;
 import io.culver.model.Octets;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.ScramChallenge;
@@ -36,12 +38,15 @@ public final class WholeGrammar {
                     true,
                     true,
                     CulverHost.LOGIN,
-                    List.of(),
+                    new Proxies(List.of(), List.of(), List.of()),
                     AdmissionConfig.STANDARD,
                     Timeouts.STANDARD,
                     UploadConfig.STANDARD,
                     new MessageLimitConfig(2, 0),
-                    DrainConfig.AT_ONCE);
+                    DrainConfig.AT_ONCE,
+                    NameForm.STANDARD,
+                    Optional.empty(),
+                    List.of());
 
     private WholeGrammar() {}
 

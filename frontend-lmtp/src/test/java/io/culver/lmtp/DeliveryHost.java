@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
 import io.culver.accounts.AccountsConfig;
+import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.file.PrivateFiles;
@@ -13,8 +14,10 @@ import io.culver.lmtp.grpc.GrpcMailStore;
 import io.culver.lmtp.store.MailStore;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
@@ -164,13 +167,19 @@ final class DeliveryHost implements AutoCloseable {
                                 MailboxServiceConfig.RETENTION,
                                 0,
                                 0,
-                                new QuotaLimits(Map.of(QuotaResource.STORAGE, (long) QUOTA))),
+                                new QuotaLimits(Map.of(QuotaResource.STORAGE, (long) QUOTA)),
+                                Duration.ofDays(1),
+                                false),
                         store,
+                        Optional.empty(),
                         new SearchServiceClient(Nodes.one(search)),
-                        Clock.systemUTC(),
-                        new SecureRandom(),
-                        meters,
-                        TracerProvider.noop().get("test"));
+                        IdentitySources.NONE,
+                        NodeEnvironment.of(
+                                Peers.NONE,
+                                Clock.systemUTC(),
+                                new SecureRandom(),
+                                meters,
+                                TracerProvider.noop().get("test")));
         server = serve();
         frontend =
                 new LmtpFrontend(

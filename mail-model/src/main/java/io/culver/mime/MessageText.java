@@ -41,15 +41,6 @@ public final class MessageText {
         this.sink = sink;
     }
 
-    /**
-     * Reads a message up to its last text.
-     *
-     * @param structure the result of {@link MessageReader} for the same octets
-     */
-    public static void read(BodyPart structure, InputStream message, Sink sink) throws IOException {
-        read(structure, message, TextUse.SEARCH, sink);
-    }
-
     public static void read(BodyPart structure, InputStream message, TextUse use, Sink sink)
             throws IOException {
         new MessageText(message, use, sink).read(structure);

@@ -14,11 +14,6 @@ public record IndexCopy(String format, ModSeq indexedSeq, List<IndexFile> files,
         files = List.copyOf(files);
     }
 
-    /** A copy that was never purged. */
-    public IndexCopy(String format, ModSeq indexedSeq, List<IndexFile> files) {
-        this(format, indexedSeq, files, ModSeq.ZERO);
-    }
-
     /** The total size of the files, in octets. */
     public long octets() {
         return files.stream().mapToLong(file -> file.size().octets()).sum();

@@ -82,7 +82,7 @@ class MessageTextTest {
 
     private static void read(Mail mail, MessageText.Sink sink) throws IOException {
         var octets = new ByteArrayInputStream(mail.bytes());
-        MessageText.read(mail.read().structure(), octets, sink);
+        MessageText.read(mail.read().structure(), octets, TextUse.SEARCH, sink);
     }
 
     private static class Listing implements MessageText.Sink {

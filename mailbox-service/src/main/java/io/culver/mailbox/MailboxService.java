@@ -26,7 +26,6 @@ import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.mailbox.round.Pass;
@@ -52,9 +51,6 @@ import io.culver.storage.codec.MasterKeys;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.opentelemetry.api.trace.Tracer;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +58,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 
 /**
  * The core of a mailbox node: creates and owns all that front ends need between the store and gRPC.
@@ -84,24 +79,6 @@ public final class MailboxService implements AutoCloseable {
     private final AccountService accounts;
     private final MailParts mail;
     private final GuardedServices services;
-
-    /** Creates the core of the only node, which has all contents and users in its store. */
-    public MailboxService(
-            MailboxServiceConfig config,
-            Store store,
-            TextSearch textSearch,
-            Clock clock,
-            RandomGenerator random,
-            MeterRegistry meters,
-            Tracer tracer) {
-        this(
-                config,
-                store,
-                Optional.empty(),
-                textSearch,
-                IdentitySources.NONE,
-                NodeEnvironment.of(Peers.NONE, clock, random, meters, tracer));
-    }
 
     /**
      * Creates the core. No account is loaded yet.

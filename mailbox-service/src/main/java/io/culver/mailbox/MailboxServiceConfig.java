@@ -55,25 +55,6 @@ public record MailboxServiceConfig(
         }
     }
 
-    /** With indexes that are purged within a day. */
-    public MailboxServiceConfig(
-            AccountsConfig accounts,
-            DataSize accountHeap,
-            Duration retention,
-            int sweptPerSecond,
-            int scannedMessages,
-            QuotaLimits standardQuota) {
-        this(
-                accounts,
-                accountHeap,
-                retention,
-                sweptPerSecond,
-                scannedMessages,
-                standardQuota,
-                Duration.ofDays(1),
-                false);
-    }
-
     /** A share of this process's heap, for {@code accountHeap}. */
     public static DataSize heapShare(int percent) {
         if (percent < 1 || percent > MOST_ACCOUNT_HEAP_PERCENT) {

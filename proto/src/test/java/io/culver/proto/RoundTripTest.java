@@ -14,6 +14,7 @@ import io.culver.model.IndexFile;
 import io.culver.model.MailboxDelta;
 import io.culver.model.MessageRow;
 import io.culver.model.MessageRows;
+import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.model.Relevancy;
 import io.culver.model.SearchCriteria;
@@ -216,7 +217,7 @@ class RoundTripTest {
                                         model.size(),
                                         Octets.wrap(new byte[] {1, 2}),
                                         model.blobId()));
-        var copy = new IndexCopy("lucene", model.modSeq(), files);
+        var copy = new IndexCopy("lucene", model.modSeq(), files, ModSeq.ZERO);
         assertEquals(copy, IndexCopyCodec.decode(reread(IndexCopyCodec.encode(copy))));
     }
 

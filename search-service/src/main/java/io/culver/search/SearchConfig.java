@@ -56,11 +56,6 @@ public record SearchConfig(
                 indexes, threads, attachments, workers, isEager, copies, name, renewalRate);
     }
 
-    public SearchConfig withIndexes(IndexSettings indexes) {
-        return new SearchConfig(
-                indexes, threads, attachments, workers, isEager, copies, name, renewalRate);
-    }
-
     /** For a process of its own, whose disk is a cache of indexes. */
     public SearchConfig asNode(String name) {
         return new SearchConfig(

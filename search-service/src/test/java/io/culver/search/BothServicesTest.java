@@ -7,13 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.culver.accounts.AccountsConfig;
+import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.codec.StoredIndexCodec;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.IndexManifest;
@@ -118,13 +121,19 @@ class BothServicesTest {
                                 MailboxServiceConfig.RETENTION,
                                 0,
                                 MailboxServiceConfig.SCANNED_MESSAGES,
-                                QuotaLimits.NONE),
+                                QuotaLimits.NONE,
+                                Duration.ofDays(1),
+                                false),
                         store,
+                        Optional.empty(),
                         new SearchServiceClient(Nodes.one(toSearch)),
-                        Clock.systemUTC(),
-                        new SecureRandom(),
-                        new SimpleMeterRegistry(),
-                        TracerProvider.noop().get("test"));
+                        IdentitySources.NONE,
+                        NodeEnvironment.of(
+                                Peers.NONE,
+                                Clock.systemUTC(),
+                                new SecureRandom(),
+                                new SimpleMeterRegistry(),
+                                TracerProvider.noop().get("test")));
         indexes = folder.resolve("indexes");
         mailboxServer = serve(mailboxName, mailbox.threads(), mailbox.services());
         startSearch(withCopies());

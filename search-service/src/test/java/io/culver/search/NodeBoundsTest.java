@@ -12,6 +12,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
 import io.culver.search.copy.CopySettings;
 import io.culver.search.copy.MemoryCopies;
+import io.culver.search.index.IndexSettings;
 import io.culver.search.ingest.MemoryFeed;
 import io.culver.testkit.LiveHeap;
 import java.io.IOException;
@@ -48,8 +49,7 @@ class NodeBoundsTest {
                         + "Ελληνικά ".repeat(50_000)
                         + "green";
         SearchConfig config = SearchRig.config(folder).withCopies(CopySettings.NONE);
-        try (var node =
-                new SearchRig(config.withIndexes(config.indexes().withHeap(HEAP)), feed, copies)) {
+        try (var node = new SearchRig(withSmallHeap(config), feed, copies)) {
             List<ModSeq> heads = new ArrayList<>();
             for (int i = 0; i < accounts; i++) {
                 ModSeq first = feed.append(account(i), "Subject: one\r\n\r\ngreen");
@@ -137,5 +137,27 @@ class NodeBoundsTest {
         } catch (IOException noSuchProgram) {
             return false;
         }
+    }
+
+    private static SearchConfig withSmallHeap(SearchConfig it) {
+        IndexSettings own = it.indexes();
+        var indexes =
+                new IndexSettings(
+                        own.root(),
+                        own.openMax(),
+                        own.idleAfter(),
+                        own.commitEvery(),
+                        own.ramBuffer(),
+                        HEAP,
+                        own.evicts());
+        return new SearchConfig(
+                indexes,
+                it.threads(),
+                it.attachments(),
+                it.workers(),
+                it.isEager(),
+                it.copies(),
+                it.name(),
+                it.renewalRate());
     }
 }

@@ -4,6 +4,7 @@ import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.Store;
 import io.culver.simulation.time.Scheduler;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
@@ -77,6 +78,7 @@ record Defect(
                 store.disk(),
                 store.backup(),
                 store.lostChanges(),
+                Optional.empty(),
                 store.layout(),
                 store.onClose());
     }

@@ -159,7 +159,8 @@ final class SimulatedMailboxNode implements AutoCloseable {
                                 notices,
                                 scheduler.clock(),
                                 scheduler.random(),
-                                threads),
+                                threads,
+                                false),
                         new ActiveFilter(
                                 owners,
                                 new StoredGlobalScripts(
@@ -269,6 +270,12 @@ final class SimulatedMailboxNode implements AutoCloseable {
         return new DuplicateContents(
                 new ReadContents(store, threads, new DamagedContents(new SimpleMeterRegistry())),
                 new AppendMessages(
-                        owners, store, notices, scheduler.clock(), scheduler.random(), threads));
+                        owners,
+                        store,
+                        notices,
+                        scheduler.clock(),
+                        scheduler.random(),
+                        threads,
+                        false));
     }
 }

@@ -3,9 +3,12 @@ package io.culver.standalone;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.source.IdentitySources;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
 import io.culver.model.DataSize;
 import io.culver.model.DomainName;
@@ -15,6 +18,7 @@ import io.culver.node.NodeSettings;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Right;
+import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.routing.Nodes;
 import io.grpc.ManagedChannel;
@@ -23,6 +27,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -46,13 +51,19 @@ public final class BareNode implements AutoCloseable {
                                 MailboxServiceConfig.RETENTION,
                                 0,
                                 MailboxServiceConfig.SCANNED_MESSAGES,
-                                QuotaLimits.NONE),
+                                QuotaLimits.NONE,
+                                Duration.ofDays(1),
+                                false),
                         store,
+                        Optional.empty(),
                         new SearchServiceClient(Nodes.one(noSearch)),
-                        clock,
-                        new Random(),
-                        new SimpleMeterRegistry(),
-                        OpenTelemetry.noop().getTracer("test"));
+                        IdentitySources.NONE,
+                        NodeEnvironment.of(
+                                Peers.NONE,
+                                clock,
+                                new Random(),
+                                new SimpleMeterRegistry(),
+                                OpenTelemetry.noop().getTracer("test")));
         node =
                 new MailboxNode(
                         service,
@@ -61,7 +72,8 @@ public final class BareNode implements AutoCloseable {
                                 Path.of("target", "bare-node"),
                                 () -> noSearch,
                                 Nodes.one(noSearch),
-                                Optional.empty()));
+                                Optional.empty(),
+                                Sensors.NONE));
     }
 
     public MailboxNode node() {

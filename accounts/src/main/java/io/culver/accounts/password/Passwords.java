@@ -59,16 +59,6 @@ public final class Passwords implements AutoCloseable {
     private final MeterRegistry meters;
     private final Timer hashing;
 
-    /** Creates a service that remembers passwords for {@link #REMEMBERED}. */
-    public Passwords(
-            Clock clock,
-            RandomGenerator random,
-            DataSize hashMemory,
-            int hashingThreads,
-            MeterRegistry meters) {
-        this(clock, random, hashMemory, hashingThreads, REMEMBERED, meters);
-    }
-
     /**
      * Creates the service, with an empty cache.
      *

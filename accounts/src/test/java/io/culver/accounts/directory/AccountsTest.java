@@ -38,7 +38,7 @@ class AccountsTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final AccountStore store = MemoryAccountStore.open();
     private final Passwords passwords =
-            new Passwords(clock, random, DataSize.ofKibibytes(8), 1, meters);
+            new Passwords(clock, random, DataSize.ofKibibytes(8), 1, Passwords.REMEMBERED, meters);
     private final Accounts accounts =
             new Accounts(store, new MemoryMail(clock), passwords, clock, random);
 

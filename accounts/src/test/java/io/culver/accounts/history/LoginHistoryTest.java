@@ -108,7 +108,7 @@ class LoginHistoryTest {
     }
 
     private static PastLogins logins(LoginClient client, Instant first, Instant last, int count) {
-        return new PastLogins(client, Identity.PASSWORD, "", first, last, count);
+        return new PastLogins(client, Identity.PASSWORD, "", first, last, count, 0);
     }
 
     @Test
@@ -121,7 +121,7 @@ class LoginHistoryTest {
         Instant now = clock.instant();
         assertEquals(
                 List.of(
-                        new PastLogins(LAPTOP, "", "Wrong password", now, now, 1),
+                        new PastLogins(LAPTOP, "", "Wrong password", now, now, 1, 0),
                         logins(PHONE, start, start, 1)),
                 history.list(ACCOUNT));
         assertEquals(Map.of(ACCOUNT, start), store.logins().lastOf(List.of(ACCOUNT)));

@@ -43,7 +43,12 @@ final class DomainRig implements AutoCloseable {
     final MemoryMail mail = new MemoryMail(clock);
     private final Passwords passwords =
             new Passwords(
-                    clock, new Random(1), DataSize.ofKibibytes(8), 1, new SimpleMeterRegistry());
+                    clock,
+                    new Random(1),
+                    DataSize.ofKibibytes(8),
+                    1,
+                    Passwords.REMEMBERED,
+                    new SimpleMeterRegistry());
 
     /** A node that counts its calls of the store, and can die at one. */
     final class Node {

@@ -49,6 +49,7 @@ class PasswordsTest {
                     new Random(1),
                     DataSize.ofMebibytes(19),
                     1,
+                    Passwords.REMEMBERED,
                     new SimpleMeterRegistry());
 
     @AfterEach
@@ -86,7 +87,9 @@ class PasswordsTest {
         DirectoryEntry entry = entry(new Argon2(new Random(2), SMALL).hash(Secret.of("secret")));
         var clock = new StoppingClock();
         var meters = new SimpleMeterRegistry(SimpleConfig.DEFAULT, clock);
-        try (var busy = new Passwords(Clock.systemUTC(), new Random(3), SMALL, 1, meters)) {
+        try (var busy =
+                new Passwords(
+                        Clock.systemUTC(), new Random(3), SMALL, 1, Passwords.REMEMBERED, meters)) {
             var first = begin(() -> busy.verify(entry, Secret.of("secret"), 0));
             clock.isRead.await();
             var hashed =
@@ -106,7 +109,9 @@ class PasswordsTest {
         var clock = new StoppingClock();
         var meters = new SimpleMeterRegistry(SimpleConfig.DEFAULT, clock);
         List<Future<Boolean>> logins = new ArrayList<>();
-        try (var busy = new Passwords(Clock.systemUTC(), new Random(3), SMALL, 1, meters)) {
+        try (var busy =
+                new Passwords(
+                        Clock.systemUTC(), new Random(3), SMALL, 1, Passwords.REMEMBERED, meters)) {
             for (int i = 0; i < 200; i++) {
                 logins.add(begin(() -> busy.verify(entry, Secret.of(typed), 0).isPresent()));
             }
@@ -124,7 +129,9 @@ class PasswordsTest {
         var argon2 = new Argon2(new Random(2), SMALL);
         DirectoryEntry entry = entry(argon2.hash(Secret.of("secret")));
         var meters = new SimpleMeterRegistry();
-        try (var node = new Passwords(Clock.systemUTC(), new Random(3), SMALL, 1, meters)) {
+        try (var node =
+                new Passwords(
+                        Clock.systemUTC(), new Random(3), SMALL, 1, Passwords.REMEMBERED, meters)) {
             node.remember(VerifiedCredentials.keyOf(entry, Secret.of("secret")));
 
             assertEquals(true, node.verify(entry, Secret.of("secret"), 0).isPresent());
@@ -160,7 +167,12 @@ class PasswordsTest {
         List<Future<PasswordHash>> hashes = new ArrayList<>();
         try (var busy =
                 new Passwords(
-                        Clock.systemUTC(), new Random(3), DataSize.ofKibibytes(8), 1, meters)) {
+                        Clock.systemUTC(),
+                        new Random(3),
+                        DataSize.ofKibibytes(8),
+                        1,
+                        Passwords.REMEMBERED,
+                        meters)) {
             hashes.add(begin(() -> busy.hash(password, Urgency.BULK)));
             clock.isRead.await();
             for (int i = 0; i < 450; i++) {
@@ -270,7 +282,12 @@ class PasswordsTest {
         Secret password = Secret.of("secret");
         try (var node =
                 new Passwords(
-                        Clock.systemUTC(), new Random(3), SMALL, 1, new SimpleMeterRegistry())) {
+                        Clock.systemUTC(),
+                        new Random(3),
+                        SMALL,
+                        1,
+                        Passwords.REMEMBERED,
+                        new SimpleMeterRegistry())) {
             PasswordHash whole = node.hash(password);
             List<String> costs =
                     Locale.availableLocales()

@@ -146,7 +146,7 @@ final class StormBuckets implements AutoCloseable {
         }
         long end = System.nanoTime() + QUIET.toNanos();
         while (true) {
-            ShowObjects.Shown shown = operations.run(new ShowObjects(List.of()));
+            ShowObjects.Shown shown = operations.run(new ShowObjects(List.of(), false));
             long moved = shown.mail().getLast().messages();
             List<Long> objects =
                     both().stream()

@@ -2,6 +2,7 @@ package io.culver.faults.storm;
 
 import com.google.protobuf.ByteString;
 import io.culver.accounts.AccountsConfig;
+import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.imap.ImapConfig;
@@ -11,16 +12,20 @@ import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
+import io.culver.imap.netty.Proxies;
 import io.culver.imap.protocol.LoginConfig;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.LoginName;
+import io.culver.model.NameForm;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
 import io.culver.proto.IdCodec;
@@ -91,13 +96,19 @@ final class StormHost implements AutoCloseable {
                                 Duration.ofDays(14),
                                 10,
                                 MailboxServiceConfig.SCANNED_MESSAGES,
-                                QuotaLimits.NONE),
+                                QuotaLimits.NONE,
+                                Duration.ofDays(1),
+                                false),
                         store,
+                        Optional.empty(),
                         new SearchServiceClient(Nodes.one(search)),
-                        Clock.systemUTC(),
-                        random,
-                        meters,
-                        TracerProvider.noop().get("test"));
+                        IdentitySources.NONE,
+                        NodeEnvironment.of(
+                                Peers.NONE,
+                                Clock.systemUTC(),
+                                random,
+                                meters,
+                                TracerProvider.noop().get("test")));
         mailboxService.startSweeping();
         var mailboxServer =
                 InProcessServerBuilder.forName(name + "mailbox")
@@ -157,12 +168,15 @@ final class StormHost implements AutoCloseable {
                         false,
                         false,
                         LoginConfig.STANDARD,
-                        List.of(),
+                        new Proxies(List.of(), List.of(), List.of()),
                         AdmissionConfig.STANDARD,
                         Timeouts.STANDARD,
                         UploadConfig.STANDARD,
                         MessageLimitConfig.UNLIMITED,
-                        DrainConfig.AT_ONCE),
+                        DrainConfig.AT_ONCE,
+                        NameForm.STANDARD,
+                        Optional.empty(),
+                        List.of()),
                 Nodes.one(channel),
                 () -> new OpId(UUID.randomUUID()),
                 Clock.systemUTC(),

@@ -22,10 +22,6 @@ public record TlsFiles(
         Optional<Path> clientAuthority,
         boolean exportsKeys,
         boolean needsForwardSecrecy) {
-    /** One certificate for all server names. */
-    public TlsFiles(Path chain, Path key) {
-        this(chain, key, Optional.empty());
-    }
 
     /** Clients are not asked for certificates. */
     public TlsFiles(Path chain, Path key, Optional<Path> others) {

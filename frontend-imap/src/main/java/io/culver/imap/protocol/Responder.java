@@ -13,10 +13,6 @@ public final class Responder {
     private String tag = "";
     private Optional<ResponseCode> addedCode = Optional.empty();
 
-    public Responder(ResponseWriter out) {
-        this(out, Dialect.IMAP);
-    }
-
     public Responder(ResponseWriter out, Dialect dialect) {
         this.out = out;
         this.dialect = dialect;

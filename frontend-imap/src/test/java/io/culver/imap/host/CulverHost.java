@@ -9,6 +9,7 @@ import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
+import io.culver.imap.netty.Proxies;
 import io.culver.imap.netty.TlsFiles;
 import io.culver.imap.pop3.Pop3Config;
 import io.culver.imap.protocol.LoginConfig;
@@ -149,7 +150,9 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
     }
 
     public CulverHost(NameForm names) {
-        this(config(UploadConfig.STANDARD, MessageLimitConfig.UNLIMITED).with(names));
+        this(
+                config(UploadConfig.STANDARD, MessageLimitConfig.UNLIMITED)
+                        .with(names, Optional.empty()));
     }
 
     public CulverHost(Clock clock) {
@@ -213,12 +216,15 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
                 true,
                 false,
                 login,
-                List.of(),
+                new Proxies(List.of(), List.of(), List.of()),
                 admission,
                 timeouts,
                 uploads,
                 messageLimits,
-                DrainConfig.AT_ONCE);
+                DrainConfig.AT_ONCE,
+                NameForm.STANDARD,
+                Optional.empty(),
+                List.of());
     }
 
     /** Starts the search service, with the indexes that it had before. */

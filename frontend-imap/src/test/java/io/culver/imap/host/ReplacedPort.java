@@ -4,6 +4,7 @@ import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.Store;
+import java.util.Optional;
 
 /** Copies of a store with another port, such as one that injects faults. */
 public final class ReplacedPort {
@@ -38,6 +39,7 @@ public final class ReplacedPort {
                 store.disk(),
                 store.backup(),
                 store.lostChanges(),
+                Optional.empty(),
                 store.layout(),
                 store.onClose());
     }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Integer;
@@ -43,7 +44,9 @@ public final class ScratchCertificate {
 
     /** Writes a certificate for localhost. */
     public static TlsFiles in(Path folder) throws IOException, GeneralSecurityException {
-        var files = new TlsFiles(folder.resolve("chain.pem"), folder.resolve("key.pem"));
+        var files =
+                new TlsFiles(
+                        folder.resolve("chain.pem"), folder.resolve("key.pem"), Optional.empty());
         write(files.chain(), files.key(), "localhost");
         return files;
     }

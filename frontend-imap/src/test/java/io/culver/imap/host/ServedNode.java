@@ -7,11 +7,14 @@ import io.culver.accounts.credential.ScramSha256;
 import io.culver.accounts.history.Countries;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.password.Passwords;
+import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
@@ -43,6 +46,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,13 +136,19 @@ public final class ServedNode implements AutoCloseable {
                         MailboxServiceConfig.RETENTION,
                         0,
                         MailboxServiceConfig.SCANNED_MESSAGES,
-                        QuotaLimits.NONE),
+                        QuotaLimits.NONE,
+                        Duration.ofDays(1),
+                        false),
                 store,
+                Optional.empty(),
                 new SearchServiceClient(Nodes.one(search)),
-                Clock.systemUTC(),
-                random,
-                meters,
-                TracerProvider.noop().get("test"));
+                IdentitySources.NONE,
+                NodeEnvironment.of(
+                        Peers.NONE,
+                        Clock.systemUTC(),
+                        random,
+                        meters,
+                        TracerProvider.noop().get("test")));
     }
 
     private Server serve(String at, List<ServerServiceDefinition> services) {

@@ -11,6 +11,7 @@ import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
 import io.culver.imap.protocol.LoginConfig;
+import io.culver.model.NameForm;
 import io.culver.model.OpId;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.routing.Nodes;
@@ -101,12 +102,15 @@ class FailedSessionTest {
                         false,
                         false,
                         LoginConfig.STANDARD,
-                        List.of(),
+                        new Proxies(List.of(), List.of(), List.of()),
                         AdmissionConfig.STANDARD,
                         Timeouts.STANDARD,
                         UploadConfig.STANDARD,
                         MessageLimitConfig.UNLIMITED,
-                        DrainConfig.AT_ONCE);
+                        DrainConfig.AT_ONCE,
+                        NameForm.STANDARD,
+                        Optional.empty(),
+                        List.of());
         return new ImapFrontend(
                 config,
                 Nodes.one(BROKEN),

@@ -19,6 +19,7 @@ import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
 import io.culver.imap.pop3.Pop3Config;
 import io.culver.imap.protocol.LoginConfig;
+import io.culver.model.NameForm;
 import io.culver.model.Network;
 import io.culver.model.UidlFormat;
 import io.culver.model.login.ThrottleLimits;
@@ -119,12 +120,15 @@ class ProxyProtocolTest {
                         true,
                         false,
                         LoginConfig.STANDARD,
-                        List.of(Network.parse(balancers)),
+                        new Proxies(List.of(Network.parse(balancers)), List.of(), List.of()),
                         admission,
                         timeouts,
                         UploadConfig.STANDARD,
                         MessageLimitConfig.UNLIMITED,
-                        DrainConfig.AT_ONCE));
+                        DrainConfig.AT_ONCE,
+                        NameForm.STANDARD,
+                        Optional.empty(),
+                        List.of()));
     }
 
     /** A connection of the balancer that begins with these octets. */

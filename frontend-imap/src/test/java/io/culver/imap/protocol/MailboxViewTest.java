@@ -73,7 +73,7 @@ class MailboxViewTest {
 
     private static String sent(Consumer<Responder> what) {
         var octets = new ByteArrayOutputStream();
-        var out = new Responder(new ResponseWriter(octets::writeBytes, false));
+        var out = new Responder(new ResponseWriter(octets::writeBytes, false), Dialect.IMAP);
         what.accept(out);
         out.flush();
         return octets.toString(StandardCharsets.US_ASCII);

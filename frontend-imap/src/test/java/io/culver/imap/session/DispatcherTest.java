@@ -11,6 +11,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.culver.imap.host.LocalPeer;
 import io.culver.imap.protocol.Code;
 import io.culver.imap.protocol.Command;
+import io.culver.imap.protocol.Dialect;
 import io.culver.imap.protocol.Grammar;
 import io.culver.imap.protocol.Reply;
 import io.culver.imap.protocol.Responder;
@@ -75,7 +76,7 @@ class DispatcherTest {
 
     private Reply.Finished dispatch(MailError error) {
         var in = new ArgumentReader(Frame.of(" " + PRIVATE), false);
-        var out = new Responder(new ResponseWriter(octets -> {}, false));
+        var out = new Responder(new ResponseWriter(octets -> {}, false), Dialect.IMAP);
         var command = new Rejected(error);
         return assertInstanceOf(
                 Reply.Finished.class,

@@ -54,16 +54,6 @@ public final class TextExtractor implements MessageText.Sink {
                 .extract(email, meta, message, attached, skipped, TextUse.SEARCH);
     }
 
-    /** The same without {@link LongHtml}. */
-    public static MailText extract(
-            EmailId email,
-            MessageMeta meta,
-            InputStream message,
-            List<String> attached,
-            int skipped) {
-        return extract(email, meta, message, List.of(), attached, skipped);
-    }
-
     /** The text in which a legal hold finds each substring. */
     public static MailText asEvidence(
             EmailId email, MessageMeta meta, InputStream message, List<String> longHtml) {

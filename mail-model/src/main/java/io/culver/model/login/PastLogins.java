@@ -18,15 +18,6 @@ public record PastLogins(
         Instant last,
         long count,
         long repeats) {
-    public PastLogins(
-            LoginClient client,
-            String credential,
-            String failure,
-            Instant first,
-            Instant last,
-            long count) {
-        this(client, credential, failure, first, last, count, 0);
-    }
 
     public boolean isSuccess() {
         return failure.isEmpty();

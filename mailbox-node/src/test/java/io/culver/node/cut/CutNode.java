@@ -39,6 +39,7 @@ import io.culver.node.feature.standby.link.SiteConfig;
 import io.culver.node.feature.standby.link.SiteNetwork;
 import io.culver.node.frame.access.ConsoleConfig;
 import io.culver.node.frame.api.OutsideAddresses;
+import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.log.LogFacts;
 import io.culver.proto.routing.Nodes;
@@ -80,7 +81,9 @@ final class CutNode implements AutoCloseable {
                     MailboxServiceConfig.RETENTION,
                     0,
                     0,
-                    QuotaLimits.NONE);
+                    QuotaLimits.NONE,
+                    Duration.ofDays(1),
+                    false);
 
     final MailboxNode node;
     final MailboxService core;
@@ -186,7 +189,8 @@ final class CutNode implements AutoCloseable {
                         new EmptyIndex(),
                         world.identities,
                         environment,
-                        new Surroundings(data, () -> own, Nodes.one(own), Optional.empty()));
+                        new Surroundings(
+                                data, () -> own, Nodes.one(own), Optional.empty(), Sensors.NONE));
         core = node.core();
         serve(name, node.administrationServices(TOKEN));
     }

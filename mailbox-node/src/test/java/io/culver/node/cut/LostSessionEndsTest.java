@@ -110,6 +110,7 @@ class LostSessionEndsTest extends WorldFixture {
                         new SecureRandom(),
                         DataSize.ofKibibytes(96),
                         1,
+                        Passwords.REMEMBERED,
                         new SimpleMeterRegistry())) {
             PasswordHash hash =
                     dearer.verify(entry, Secret.of(world.value("old")), 0).orElseThrow();

@@ -182,7 +182,8 @@ final class World implements AutoCloseable {
                 UsualTimes.OF_OBJECTS,
                 true,
                 true,
-                DataSize.ofMebibytes(64));
+                DataSize.ofMebibytes(64),
+                Optional.empty());
     }
 
     private void populate() {

@@ -37,21 +37,6 @@ public final class AppendMessages {
     private final Upload.Services services;
 
     /**
-     * Uploads contents to this store.
-     *
-     * @param threads write contents in parallel
-     */
-    public AppendMessages(
-            AccountOwners owners,
-            Store store,
-            NewMailNotices notifier,
-            Clock clock,
-            RandomGenerator random,
-            Executor threads) {
-        this(owners, store, notifier, clock, random, threads, false);
-    }
-
-    /**
      * @param marksAttachments whether new mail gets {@code $HasAttachment}
      */
     public AppendMessages(

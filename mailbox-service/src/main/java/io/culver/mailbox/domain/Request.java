@@ -90,12 +90,7 @@ public sealed interface Request {
             MailboxName target,
             NewMessage replacement,
             long contentsDigest)
-            implements Request {
-        public ReplaceMessage(
-                MailboxId mailbox, Uid uid, MailboxName target, NewMessage replacement) {
-            this(mailbox, uid, target, replacement, 0);
-        }
-    }
+            implements Request {}
 
     /**
      * Changes flags. Messages whose flags stay the same keep their mod-sequence. Can fail with
@@ -236,10 +231,6 @@ public sealed interface Request {
             implements Request {
         public RememberIds {
             expiries = Map.copyOf(expiries);
-        }
-
-        public RememberIds(Map<String, Instant> expiries, Instant now) {
-            this(expiries, now, false);
         }
     }
 

@@ -38,16 +38,6 @@ public final class ContentWriter {
     private int written;
 
     /**
-     * Prepares for the first octet of a message whose chunks are all written to {@code blobs}.
-     * Fails as {@link #ContentWriter(BlobStore, AccountId, PendingWrites, BlobId, DataSize,
-     * boolean)}.
-     */
-    public ContentWriter(
-            BlobStore blobs, AccountId account, PendingWrites writes, BlobId blob, DataSize size) {
-        this(blobs, account, writes, blob, size, false);
-    }
-
-    /**
      * Prepares for the first octet. Fails with {@code INVALID} for an empty message, {@code
      * TOO_BIG} for one larger than {@link MailboxLimits#MESSAGE_SIZE}.
      *

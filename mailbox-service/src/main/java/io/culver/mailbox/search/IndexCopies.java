@@ -40,11 +40,6 @@ public final class IndexCopies {
     private final Clock clock;
     private final RandomGenerator random;
 
-    public IndexCopies(
-            IndexManifests manifests, IndexFiles files, Clock clock, RandomGenerator random) {
-        this(manifests, files, _ -> {}, clock, random);
-    }
-
     /** The same, where {@code onDeletion} notifies the search service of a deleted account. */
     public IndexCopies(
             IndexManifests manifests,

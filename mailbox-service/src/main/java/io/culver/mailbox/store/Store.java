@@ -37,46 +37,6 @@ public record Store(
         Runnable onClose)
         implements AutoCloseable {
 
-    /** A store whose commands for encryption are not needed. */
-    public Store(
-            AccountLog accountLog,
-            SnapshotStore snapshots,
-            MessageStore messages,
-            BlobStore blobs,
-            IndexManifests indexManifests,
-            ParcelRows parcels,
-            RetentionSettings retentions,
-            UidlPages uidls,
-            ExpiryRows expiries,
-            LogPositions positions,
-            StoreMarks marks,
-            AccountStore accounts,
-            Disk disk,
-            StoreBackup backup,
-            LostChanges lostChanges,
-            Supplier<StoreLayout> layout,
-            Runnable onClose) {
-        this(
-                accountLog,
-                snapshots,
-                messages,
-                blobs,
-                indexManifests,
-                parcels,
-                retentions,
-                uidls,
-                expiries,
-                positions,
-                marks,
-                accounts,
-                disk,
-                backup,
-                lostChanges,
-                Optional.empty(),
-                layout,
-                onClose);
-    }
-
     /** The same store, with messages read through other ports. */
     public Store withContents(MessageStore metas, BlobStore octets) {
         return new Store(

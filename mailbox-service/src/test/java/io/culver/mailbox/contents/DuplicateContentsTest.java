@@ -28,7 +28,13 @@ class DuplicateContentsTest {
             var notices = new NewMailNotices((_, _) -> {}, Runnable::run);
             var appends =
                     new AppendMessages(
-                            rig.node(), store, notices, new ManualClock(), rig.random(), threads);
+                            rig.node(),
+                            store,
+                            notices,
+                            new ManualClock(),
+                            rig.random(),
+                            threads,
+                            false);
             var reads = new ReadContents(store, threads, new DamagedContents(rig.meters()));
             Upload upload = appends.beginContent(AccountUse.own(OwnerRig.ACCOUNT));
             for (int i = 0; i < 150; i++) {

@@ -72,7 +72,8 @@ class ReadContentsTest {
                         account,
                         writes,
                         ContentBlob.of(account, email),
-                        new DataSize(size));
+                        new DataSize(size),
+                        false);
         content.write(ByteBuffer.wrap(octets(id, size)));
         memory.messages().put(account, email, content.finish());
         writes.throwFailure();

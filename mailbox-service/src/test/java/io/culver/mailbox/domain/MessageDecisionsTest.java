@@ -227,7 +227,7 @@ class MessageDecisionsTest {
                 ((Answer.Appended)
                                 story.grant(
                                         new Request.ReplaceMessage(
-                                                story.id("a"), new Uid(2), TARGET, replacement)))
+                                                story.id("a"), new Uid(2), TARGET, replacement, 0)))
                         .result();
         assertEquals(uids(1, 1), inOther.uids());
         assertEquals(story.id("b"), inOther.mailbox());
@@ -242,7 +242,8 @@ class MessageDecisionsTest {
                                                 story.id("a"),
                                                 new Uid(3),
                                                 new MailboxName("a"),
-                                                replacement)))
+                                                replacement,
+                                                0)))
                         .result();
         assertEquals(uids(4, 4), inSame.uids());
         assertEquals(2, story.mailbox("a").messages().count());
@@ -260,17 +261,21 @@ class MessageDecisionsTest {
                 MailError.NO_SUCH_MESSAGE,
                 story.refusal(
                         new Request.ReplaceMessage(
-                                story.id("a"), new Uid(2), TARGET, replacement)));
+                                story.id("a"), new Uid(2), TARGET, replacement, 0)));
         assertEquals(
                 MailError.NO_SUCH_MAILBOX,
                 story.refusal(
                         new Request.ReplaceMessage(
-                                new MailboxId(99), new Uid(1), TARGET, replacement)));
+                                new MailboxId(99), new Uid(1), TARGET, replacement, 0)));
         assertEquals(
                 MailError.NO_SUCH_TARGET,
                 story.refusal(
                         new Request.ReplaceMessage(
-                                story.id("a"), new Uid(1), new MailboxName("nope"), replacement)));
+                                story.id("a"),
+                                new Uid(1),
+                                new MailboxName("nope"),
+                                replacement,
+                                0)));
         assertEquals(before, story.state().seq());
     }
 

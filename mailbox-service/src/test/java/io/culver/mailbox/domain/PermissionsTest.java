@@ -91,7 +91,7 @@ class PermissionsTest {
 
     private static Request replaceMessage(Story story) {
         return new Request.ReplaceMessage(
-                story.id("a"), new Uid(1), TARGET, story.message(1, Flags.NONE));
+                story.id("a"), new Uid(1), TARGET, story.message(1, Flags.NONE), 0);
     }
 
     private static Request store(Story story, String flag) {

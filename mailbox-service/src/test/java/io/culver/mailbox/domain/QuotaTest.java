@@ -92,10 +92,10 @@ class QuotaTest {
         set(QuotaResource.STORAGE, new AtMost(held));
 
         var target = new MailboxName("b");
-        story.grant(new Request.ReplaceMessage(story.id("a"), new Uid(1), target, first));
+        story.grant(new Request.ReplaceMessage(story.id("a"), new Uid(1), target, first, 0));
         // Over quota already, but usage does not grow.
         set(QuotaResource.STORAGE, new AtMost(held - 1));
-        story.grant(new Request.ReplaceMessage(story.id("b"), new Uid(1), target, first));
+        story.grant(new Request.ReplaceMessage(story.id("b"), new Uid(1), target, first, 0));
         var larger =
                 new NewMessage(
                         first.email(),
@@ -107,7 +107,7 @@ class QuotaTest {
         assertEquals(
                 MailError.OVER_QUOTA,
                 story.refusal(
-                        new Request.ReplaceMessage(story.id("b"), new Uid(2), target, larger)));
+                        new Request.ReplaceMessage(story.id("b"), new Uid(2), target, larger, 0)));
     }
 
     @Test

@@ -86,7 +86,7 @@ public final class RandomRequests {
             return append(state);
         }
         if (draw < 45) {
-            return new Request.ReplaceMessage(mailbox(state), uid(), name(), message(state));
+            return new Request.ReplaceMessage(mailbox(state), uid(), name(), message(state), 0);
         }
         if (draw < 70) {
             return new Request.StoreFlags(mailbox(state), uids(), change(), condition(state));

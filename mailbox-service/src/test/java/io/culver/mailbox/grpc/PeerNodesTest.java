@@ -45,6 +45,7 @@ import io.opentelemetry.api.trace.TracerProvider;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -89,7 +90,9 @@ class PeerNodesTest {
                         MailboxServiceConfig.RETENTION,
                         0,
                         MailboxServiceConfig.SCANNED_MESSAGES,
-                        QuotaLimits.NONE),
+                        QuotaLimits.NONE,
+                        Duration.ofDays(1),
+                        false),
                 store,
                 Optional.empty(),
                 new SearchServiceClient(Nodes.one(toFirst)),

@@ -30,6 +30,7 @@ import io.opentelemetry.api.trace.TracerProvider;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,9 @@ class ReleaseCheckTest {
                         MailboxServiceConfig.RETENTION,
                         0,
                         0,
-                        QuotaLimits.NONE);
+                        QuotaLimits.NONE,
+                        Duration.ofDays(1),
+                        false);
         var node =
                 NodeEnvironment.of(
                         new Beside(Optional.ofNullable(old)),

@@ -7,9 +7,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.source.IdentitySources;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.DataSize;
@@ -112,13 +115,19 @@ public class RunningService implements AutoCloseable {
                                 MailboxServiceConfig.RETENTION,
                                 0,
                                 MailboxServiceConfig.SCANNED_MESSAGES,
-                                QuotaLimits.NONE),
+                                QuotaLimits.NONE,
+                                Duration.ofDays(1),
+                                false),
                         store,
+                        Optional.empty(),
                         search,
-                        Clock.systemUTC(),
-                        random,
-                        meters,
-                        TracerProvider.noop().get("test"));
+                        IdentitySources.NONE,
+                        NodeEnvironment.of(
+                                Peers.NONE,
+                                Clock.systemUTC(),
+                                random,
+                                meters,
+                                TracerProvider.noop().get("test")));
 
         String name = UUID.randomUUID().toString();
         server =

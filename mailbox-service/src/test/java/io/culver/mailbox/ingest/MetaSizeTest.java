@@ -101,7 +101,8 @@ class MetaSizeTest {
                             new AccountId(UUID.randomUUID()),
                             new PendingWrites(Runnable::run),
                             new BlobId(UUID.randomUUID()),
-                            new DataSize(octets.length));
+                            new DataSize(octets.length),
+                            false);
             content.write(ByteBuffer.wrap(octets));
             return StoredMeta.of(content.finish()).only(Set.of()).size();
         }

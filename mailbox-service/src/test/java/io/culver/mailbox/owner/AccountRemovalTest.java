@@ -85,7 +85,8 @@ class AccountRemovalTest {
     private void upload(AccountOwners node, boolean isWhole) {
         var notices = new NewMailNotices((_, _) -> {}, Runnable::run);
         var appends =
-                new AppendMessages(node, rig.store(), notices, clock, new Random(5), Runnable::run);
+                new AppendMessages(
+                        node, rig.store(), notices, clock, new Random(5), Runnable::run, false);
         var upload = appends.begin(OwnerRig.ACCOUNT, Attempt.first(rig.newOp()), A);
         upload.start(new DataSize(200_000), Flags.NONE, Optional.empty());
         upload.write(ByteBuffer.allocate(150_000));
@@ -105,7 +106,13 @@ class AccountRemovalTest {
         fill();
         AccountOwners node = rig.node();
         try (var passwords =
-                new Passwords(clock, new Random(7), DataSize.ofKibibytes(8), 1, rig.meters())) {
+                new Passwords(
+                        clock,
+                        new Random(7),
+                        DataSize.ofKibibytes(8),
+                        1,
+                        Passwords.REMEMBERED,
+                        rig.meters())) {
             var accounts =
                     new Accounts(
                             rig.store().accounts(),
@@ -231,7 +238,13 @@ class AccountRemovalTest {
         delete();
         clock.advance(Duration.ofDays(14).plusSeconds(1));
         try (var passwords =
-                new Passwords(clock, new Random(6), DataSize.ofKibibytes(8), 1, rig.meters())) {
+                new Passwords(
+                        clock,
+                        new Random(6),
+                        DataSize.ofKibibytes(8),
+                        1,
+                        Passwords.REMEMBERED,
+                        rig.meters())) {
             var accounts =
                     new Accounts(
                             rig.store().accounts(),
@@ -280,7 +293,13 @@ class AccountRemovalTest {
                     rig.store().accounts().directory().add(first);
                 });
         try (var passwords =
-                new Passwords(clock, new Random(6), DataSize.ofKibibytes(8), 1, rig.meters())) {
+                new Passwords(
+                        clock,
+                        new Random(6),
+                        DataSize.ofKibibytes(8),
+                        1,
+                        Passwords.REMEMBERED,
+                        rig.meters())) {
             var accounts =
                     new Accounts(
                             rig.store().accounts(),

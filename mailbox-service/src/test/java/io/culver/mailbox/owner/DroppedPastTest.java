@@ -52,7 +52,8 @@ class DroppedPastTest {
                         OwnerRig.ACCOUNT,
                         writes,
                         blob,
-                        new DataSize(octets.length));
+                        new DataSize(octets.length),
+                        false);
         writer.write(ByteBuffer.wrap(octets));
         MessageMeta meta = writer.finish();
         writes.await();

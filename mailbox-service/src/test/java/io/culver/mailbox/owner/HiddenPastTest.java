@@ -104,7 +104,8 @@ class HiddenPastTest {
         var _ = node.owner(ACCOUNT).current(); // only loaded accounts get a checkpoint
         var notices = new NewMailNotices((_, _) -> {}, Runnable::run);
         var appends =
-                new AppendMessages(node, rig.store(), notices, clock, rig.random(), Runnable::run);
+                new AppendMessages(
+                        node, rig.store(), notices, clock, rig.random(), Runnable::run, false);
         Upload upload = appends.begin(ACCOUNT, Attempt.first(rig.newOp()), BOX);
         upload.start(new DataSize(message.length), Flags.NONE, Optional.empty());
         upload.write(ByteBuffer.wrap(message));

@@ -36,7 +36,13 @@ class NewAccountTest {
     private final AccountOwners node = rig.node();
     private final AccountStore store = rig.store().accounts();
     private final Passwords passwords =
-            new Passwords(clock, new Random(6), DataSize.ofKibibytes(8), 1, rig.meters());
+            new Passwords(
+                    clock,
+                    new Random(6),
+                    DataSize.ofKibibytes(8),
+                    1,
+                    Passwords.REMEMBERED,
+                    rig.meters());
     private final Accounts accounts =
             new Accounts(store, rig.mail(node), passwords, clock, new Random(7));
 

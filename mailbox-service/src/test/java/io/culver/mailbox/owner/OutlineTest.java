@@ -114,7 +114,8 @@ class OutlineTest {
         if (draw < 8) {
             return new Request.RememberIds(
                     Map.of(SeenIds.key("id" + draw), clock.instant().plusSeconds(3_000)),
-                    clock.instant());
+                    clock.instant(),
+                    false);
         }
         if (draw < 10) {
             return new Request.SetMetadata(

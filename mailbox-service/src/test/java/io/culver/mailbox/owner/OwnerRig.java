@@ -181,7 +181,7 @@ public final class OwnerRig {
 
     public AccountRemoval removals(AccountOwners node) {
         var files = new IndexFiles(new FileChunks(store.blobs(), Runnable::run), Optional.empty());
-        var copies = new IndexCopies(store.indexManifests(), files, clock, random);
+        var copies = new IndexCopies(store.indexManifests(), files, _ -> {}, clock, random);
         var deletion =
                 new AccountDeletion(store.accounts(), mail(node), (_, _) -> {}, intents(), clock);
         return new AccountRemoval(

@@ -64,7 +64,8 @@ class RetentionTest {
         AccountOwners node = rig.node();
         var notices = new NewMailNotices((_, _) -> {}, Runnable::run);
         var appends =
-                new AppendMessages(node, rig.store(), notices, clock, new Random(5), Runnable::run);
+                new AppendMessages(
+                        node, rig.store(), notices, clock, new Random(5), Runnable::run, false);
         var upload = appends.begin(OwnerRig.ACCOUNT, Attempt.first(rig.newOp()), A);
         upload.start(new DataSize(100), Flags.NONE, Optional.empty());
         upload.write(ByteBuffer.allocate(100));

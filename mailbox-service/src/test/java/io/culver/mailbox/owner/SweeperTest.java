@@ -314,7 +314,8 @@ class SweeperTest extends SweptAccount {
         EmailId whole = append(node.owner(OwnerRig.ACCOUNT), A);
         var notices = new NewMailNotices((_, _) -> {}, Runnable::run);
         var appends =
-                new AppendMessages(node, rig.store(), notices, clock, new Random(5), Runnable::run);
+                new AppendMessages(
+                        node, rig.store(), notices, clock, new Random(5), Runnable::run, false);
         var upload = appends.begin(OwnerRig.ACCOUNT, Attempt.first(rig.newOp()), A);
         upload.start(new DataSize(200_000), Flags.NONE, Optional.empty());
         upload.write(ByteBuffer.allocate(150_000));
@@ -343,7 +344,8 @@ class SweeperTest extends SweptAccount {
                         notices,
                         clock,
                         new Random(5),
-                        Runnable::run);
+                        Runnable::run,
+                        false);
         var upload = appends.begin(OwnerRig.ACCOUNT, Attempt.first(rig.newOp()), A);
         upload.start(new DataSize(100), Flags.NONE, Optional.empty());
         upload.write(ByteBuffer.allocate(100));

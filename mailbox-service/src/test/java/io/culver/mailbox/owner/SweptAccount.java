@@ -50,7 +50,8 @@ abstract class SweptAccount {
                         OwnerRig.ACCOUNT,
                         writes,
                         blob,
-                        new DataSize(octets.length));
+                        new DataSize(octets.length),
+                        false);
         writer.write(ByteBuffer.wrap(octets));
         MessageMeta meta = writer.finish();
         writes.await();

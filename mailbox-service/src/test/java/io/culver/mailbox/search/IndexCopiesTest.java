@@ -61,6 +61,7 @@ class IndexCopiesTest {
                     new IndexFiles(
                             new FileChunks(blobs, Executors.newVirtualThreadPerTaskExecutor()),
                             Optional.empty()),
+                    _ -> {},
                     clock,
                     new SecureRandom());
 
@@ -327,7 +328,7 @@ class IndexCopiesTest {
     }
 
     private static IndexCopy copy(IndexFile... files) {
-        return new IndexCopy("f", new ModSeq(7), List.of(files));
+        return new IndexCopy("f", new ModSeq(7), List.of(files), ModSeq.ZERO);
     }
 
     private Octets read(IndexFile file) {

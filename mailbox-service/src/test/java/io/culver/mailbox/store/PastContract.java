@@ -80,7 +80,8 @@ public abstract class PastContract extends AccountContract {
         EmailId email = owner.newEmailIds(1);
         var writes = new PendingWrites(Runnable::run);
         var content =
-                new ContentWriter(store().blobs(), account(), writes, blob, new DataSize(LARGE));
+                new ContentWriter(
+                        store().blobs(), account(), writes, blob, new DataSize(LARGE), false);
         content.write(ByteBuffer.allocate(LARGE));
         store().messages().put(account(), email, content.finish());
         writes.throwFailure();

@@ -33,7 +33,7 @@ public abstract class ReplaceContract extends AccountContract {
         return ((Answer.Appended)
                         execute(
                                 owner,
-                                new Request.ReplaceMessage(drafts, uid, target, message(owner))))
+                                new Request.ReplaceMessage(drafts, uid, target, message(owner), 0)))
                 .result();
     }
 

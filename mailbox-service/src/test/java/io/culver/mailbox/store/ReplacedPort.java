@@ -1,5 +1,7 @@
 package io.culver.mailbox.store;
 
+import java.util.Optional;
+
 /** Copies of a store with another port, such as one that injects faults. */
 public final class ReplacedPort {
     private ReplacedPort() {}
@@ -33,6 +35,7 @@ public final class ReplacedPort {
                 store.disk(),
                 store.backup(),
                 store.lostChanges(),
+                Optional.empty(),
                 store.layout(),
                 store.onClose());
     }

@@ -51,7 +51,8 @@ public abstract class SlimMetasContract {
                         new AccountId(UUID.randomUUID()),
                         new PendingWrites(Runnable::run),
                         blob,
-                        new DataSize(octets.length));
+                        new DataSize(octets.length),
+                        false);
         content.write(ByteBuffer.wrap(octets));
         return content.finish();
     }

@@ -11,6 +11,7 @@ import io.culver.storage.Compaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The compaction of the tables with mail. */
@@ -30,7 +31,7 @@ class MailCompactionIT {
             // The first file is applied again, as after a process died in it.
             session.execute(
                     "DELETE FROM compaction_new.schema_version WHERE version = 1 IF EXISTS");
-            new SchemaMigrator(session, config).migrate();
+            new SchemaMigrator(session, config).migrate(Optional.empty());
             assertEquals(List.of("SizeTiered", "Unified"), strategies(session, config));
         }
     }

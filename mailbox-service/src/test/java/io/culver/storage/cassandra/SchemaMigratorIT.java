@@ -82,7 +82,7 @@ class SchemaMigratorIT {
     void changesTheKeyspaceOfNoSession() {
         CassandraConfig fresh = SharedCassandra.config("schema_unused");
         try (CqlSession session = new Connector(fresh).connectToChangeTheSchema()) {
-            new SchemaMigrator(session, fresh).migrate();
+            new SchemaMigrator(session, fresh).migrate(Optional.empty());
             assertEquals(Optional.empty(), session.getKeyspace());
         }
     }

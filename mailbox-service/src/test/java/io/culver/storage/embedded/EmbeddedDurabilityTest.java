@@ -195,7 +195,8 @@ class EmbeddedDurabilityTest {
                         account,
                         new PendingWrites(Runnable::run),
                         ContentBlob.of(account, id),
-                        new DataSize(octets.length));
+                        new DataSize(octets.length),
+                        false);
         content.write(ByteBuffer.wrap(octets));
         return content.finish();
     }

@@ -182,7 +182,7 @@ final class CulverSite implements AutoCloseable {
                             throw new IllegalStateException("the move does not end: " + progress);
                         }
                     });
-            var places = operations.run(new ShowObjects(names)).mail();
+            var places = operations.run(new ShowObjects(names, false)).mail();
             if (places.getLast().messages() != Corpus.MESSAGES) {
                 throw new IllegalStateException("not all mail has moved: " + places);
             }

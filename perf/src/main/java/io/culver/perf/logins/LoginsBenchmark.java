@@ -152,6 +152,7 @@ public final class LoginsBenchmark {
                         new SecureRandom(),
                         DataSize.ofMebibytes(19),
                         1,
+                        Passwords.REMEMBERED,
                         new SimpleMeterRegistry())) {
             return passwords.hash(Secret.of(PASSWORD)).phc();
         }

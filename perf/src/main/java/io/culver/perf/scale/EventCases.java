@@ -153,7 +153,7 @@ final class EventCases {
         try {
             operator.client()
                     .follow(
-                            new FollowEvents(PANEL, Optional.empty()),
+                            new FollowEvents(PANEL, Optional.empty(), Optional.empty()),
                             line -> {
                                 line.receipt().ifPresent(receipts::add);
                                 if (left.addAndGet(-line.events().size()) <= 0) {

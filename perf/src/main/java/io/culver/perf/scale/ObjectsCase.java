@@ -195,7 +195,12 @@ final class ObjectsCase {
         Figures after = load.measure("the load afterwards", trial.seconds(60, 5));
         findings.atLeast(
                 "moved messages",
-                (double) operations.run(new ShowObjects(List.of())).mail().getLast().messages(),
+                (double)
+                        operations
+                                .run(new ShowObjects(List.of(), false))
+                                .mail()
+                                .getLast()
+                                .messages(),
                 (double) messages());
         findings.note(
                 "moved, messages/s",

@@ -22,6 +22,7 @@ import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.OperationDispatcher;
 import io.culver.node.frame.api.OutsideAddresses;
+import io.culver.node.frame.walk.WalkTopic;
 import io.culver.perf.report.Quantity;
 import io.culver.perf.report.Report;
 import io.culver.perf.report.Samples;
@@ -78,12 +79,16 @@ final class EventCosts {
         this.node = node;
         MailboxService core = node.core();
         var topic =
-                WebhookTopic.of(core, new OutsideAddresses(List.of(Network.parse("127.0.0.1"))));
+                WebhookTopic.of(
+                        core,
+                        new OutsideAddresses(List.of(Network.parse("127.0.0.1"))),
+                        WalkTopic.of(core, Optional.empty()).accounts());
         call =
                 new OperationDispatcher(
                                 core.accounts().accounts(),
                                 core.accounts().store().directory(),
-                                core.node().peers())
+                                core.node().peers(),
+                                Optional.empty())
                         .call(topic, Caller.OPERATOR);
         topic.start();
         topic.rounds().forEach(core.node().rounds()::start);
@@ -216,6 +221,7 @@ final class EventCosts {
                 store.disk(),
                 store.backup(),
                 store.lostChanges(),
+                Optional.empty(),
                 store.layout(),
                 store.onClose());
     }

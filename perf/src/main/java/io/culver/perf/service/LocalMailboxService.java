@@ -3,11 +3,14 @@ package io.culver.perf.service;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.culver.accounts.AccountsConfig;
+import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
@@ -30,7 +33,9 @@ import io.opentelemetry.api.trace.TracerProvider;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -63,13 +68,19 @@ final class LocalMailboxService implements AutoCloseable {
                                 MailboxServiceConfig.RETENTION,
                                 0,
                                 0,
-                                QuotaLimits.NONE),
+                                QuotaLimits.NONE,
+                                Duration.ofDays(1),
+                                false),
                         store,
+                        Optional.empty(),
                         new SearchServiceClient(Nodes.one(noSearch)),
-                        Clock.systemUTC(),
-                        new SecureRandom(),
-                        meters,
-                        TracerProvider.noop().get("perf"));
+                        IdentitySources.NONE,
+                        NodeEnvironment.of(
+                                Peers.NONE,
+                                Clock.systemUTC(),
+                                new SecureRandom(),
+                                meters,
+                                TracerProvider.noop().get("perf")));
         server = InProcessServer.start(service.services(), service.threads());
     }
 

@@ -54,10 +54,6 @@ public record IndexSettings(
         return new IndexSettings(root, openMax, idleAfter, commitEvery, ramBuffer, heap, evicts);
     }
 
-    public IndexSettings withHeap(DataSize heap) {
-        return new IndexSettings(root, openMax, idleAfter, commitEvery, ramBuffer, heap, evicts);
-    }
-
     public IndexSettings withEviction() {
         return new IndexSettings(root, openMax, idleAfter, commitEvery, ramBuffer, heap, true);
     }

@@ -160,7 +160,7 @@ class CopiesTest {
         ModSeq seq = append(ANNE, 60);
         assertFoundByAnotherNode(ANNE, seq, 60);
         IndexCopy newer = copies.copy(ANNE);
-        copies.set(ANNE, new IndexCopy("0", newer.indexedSeq(), newer.files()));
+        copies.set(ANNE, new IndexCopy("0", newer.indexedSeq(), newer.files(), ModSeq.ZERO));
         try (SearchNode node = node()) {
             assertEquals(numbers(60), node.find(ANNE, GREEN, seq));
             assertEquals(0, node.fetched());
@@ -175,7 +175,7 @@ class CopiesTest {
         List<IndexFile> files = new ArrayList<>(copy.files());
         IndexFile first = files.getFirst();
         files.set(0, new IndexFile("../escaped", first.size(), first.identity(), first.blob()));
-        copies.set(ANNE, new IndexCopy(copy.format(), copy.indexedSeq(), files));
+        copies.set(ANNE, new IndexCopy(copy.format(), copy.indexedSeq(), files, ModSeq.ZERO));
         assertFoundByAnotherNode(ANNE, seq, 10);
         assertTrue(Files.notExists(folder.resolve("escaped")));
     }

@@ -58,7 +58,7 @@ class UnusedIndexesTest {
         copies.set(ANNE, old);
         sweep(LATE);
         assertTrue(exists());
-        copies.set(ANNE, new IndexCopy("0", all.indexedSeq(), all.files()));
+        copies.set(ANNE, new IndexCopy("0", all.indexedSeq(), all.files(), ModSeq.ZERO));
         sweep(LATE);
         assertTrue(exists());
         copies.set(ANNE, all);

@@ -46,7 +46,7 @@ final class OwnerScan {
         var size = new DataSize(mail.length);
         var content =
                 new ContentWriter(
-                        store.blobs(), account, writes, new BlobId(UUID.randomUUID()), size);
+                        store.blobs(), account, writes, new BlobId(UUID.randomUUID()), size, false);
         content.write(ByteBuffer.wrap(mail));
         MessageMeta meta = content.finish();
         writes.await();

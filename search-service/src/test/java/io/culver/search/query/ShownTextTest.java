@@ -131,7 +131,12 @@ class ShownTextTest {
 
     private static MailText searched(byte[] mail) {
         return TextExtractor.extract(
-                new EmailId(1), meta(mail), new ByteArrayInputStream(mail), List.of(), 0);
+                new EmailId(1),
+                meta(mail),
+                new ByteArrayInputStream(mail),
+                List.of(),
+                List.of(),
+                0);
     }
 
     private static MessageMeta meta(byte[] mail) {

@@ -9,7 +9,6 @@ import io.culver.proto.trust.Caller;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.server.netty.NodeConnections;
 import io.grpc.ChannelCredentials;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -102,11 +101,6 @@ final class GrpcServers {
                     ? null
                     : threads;
         }
-    }
-
-    /** As {@link #networkChannel(String, ChannelCredentials)}, without TLS. */
-    static NettyChannelBuilder networkChannel(String target) {
-        return networkChannel(target, InsecureChannelCredentials.create());
     }
 
     /**

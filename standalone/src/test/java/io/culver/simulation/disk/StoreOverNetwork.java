@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The shared store as one node reaches it, over a link with delays and failures. */
 public final class StoreOverNetwork {
@@ -41,6 +42,7 @@ public final class StoreOverNetwork {
                 disk.store().disk(),
                 disk.store().backup(),
                 disk.store().lostChanges(),
+                Optional.empty(),
                 disk.store().layout(),
                 () -> {});
     }

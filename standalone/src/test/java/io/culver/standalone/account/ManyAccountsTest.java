@@ -122,6 +122,7 @@ class ManyAccountsTest {
                 all.disk(),
                 all.backup(),
                 all.lostChanges(),
+                Optional.empty(),
                 all.layout(),
                 () -> {});
     }

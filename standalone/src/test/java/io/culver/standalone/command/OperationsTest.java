@@ -243,11 +243,15 @@ class OperationsTest {
             var list = new ListSessions(Optional.of(name), Optional.empty(), Optional.empty());
             eventually(() -> operations.run(list).sessions().size() == 1);
             String id = operations.run(list).sessions().getFirst().id();
-            assertEquals(1, operations.run(new EndSessions(new AccountOrSession(id))).sessions());
-            operations.run(new EndSessions(new AccountOrSession(name.value())));
+            assertEquals(
+                    1,
+                    operations
+                            .run(new EndSessions(new AccountOrSession(id), Optional.empty()))
+                            .sessions());
+            operations.run(new EndSessions(new AccountOrSession(name.value()), Optional.empty()));
             awaitAudit("end-sessions", name, "success");
         }
-        var nobody = new EndSessions(new AccountOrSession("nobody"));
+        var nobody = new EndSessions(new AccountOrSession("nobody"), Optional.empty());
         assertEquals(
                 "no account or session has the name nobody",
                 assertThrows(MailException.class, () -> operations.run(nobody)).getMessage());

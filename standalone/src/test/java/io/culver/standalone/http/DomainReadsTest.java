@@ -239,6 +239,7 @@ class DomainReadsTest {
                 all.disk(),
                 all.backup(),
                 all.lostChanges(),
+                Optional.empty(),
                 all.layout(),
                 () -> {});
     }

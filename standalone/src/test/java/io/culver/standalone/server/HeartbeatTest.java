@@ -8,6 +8,7 @@ import io.culver.proto.mailbox.v1.LogInRequest;
 import io.culver.proto.mailbox.v1.LogInResponse;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.server.netty.ServiceTls;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -149,7 +150,8 @@ class HeartbeatTest {
     }
 
     private static ManagedChannel channel(int port) {
-        return GrpcServers.networkChannel("127.0.0.1:" + port).build();
+        return GrpcServers.networkChannel("127.0.0.1:" + port, InsecureChannelCredentials.create())
+                .build();
     }
 
     private static LogInResponse call(ManagedChannel channel) {

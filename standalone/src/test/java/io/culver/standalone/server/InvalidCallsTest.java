@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.Empty;
 import io.grpc.CallOptions;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
@@ -54,7 +55,10 @@ class InvalidCallsTest {
         var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         Server server = GrpcServers.network(loopback, List.of(service), Thread::startVirtualThread);
         ManagedChannel channel =
-                GrpcServers.networkChannel("127.0.0.1:" + server.getPort()).build();
+                GrpcServers.networkChannel(
+                                "127.0.0.1:" + server.getPort(),
+                                InsecureChannelCredentials.create())
+                        .build();
         Logger grpc = Logger.getLogger("io.grpc");
         var bridge = new SLF4JBridgeHandler();
         var lines = new LoggedLines("TEXT");

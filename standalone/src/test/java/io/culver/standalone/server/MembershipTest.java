@@ -34,6 +34,7 @@ import io.culver.proto.routing.Weight;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.HandoverSettings;
 import io.culver.testkit.net.ReservedPort;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -248,7 +249,9 @@ class MembershipTest {
     }
 
     private Nodes connect() {
-        var builder = GrpcServers.networkChannel(String.join(",", names));
+        var builder =
+                GrpcServers.networkChannel(
+                        String.join(",", names), InsecureChannelCredentials.create());
         Ring ring = Nodes.weightedRing(builder);
         ManagedChannel channel = builder.build();
         channels.add(channel);
@@ -274,7 +277,9 @@ class MembershipTest {
                                 LONG,
                                 0,
                                 0,
-                                QuotaLimits.NONE),
+                                QuotaLimits.NONE,
+                                Duration.ofDays(1),
+                                false),
                         store,
                         Optional.empty(),
                         new SearchServiceClient(Nodes.one(search)),

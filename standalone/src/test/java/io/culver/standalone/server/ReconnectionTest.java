@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.testkit.net.ReservedPort;
 import io.grpc.ConnectivityState;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import java.io.IOException;
@@ -53,7 +54,9 @@ class ReconnectionTest {
     }
 
     private static ManagedChannel connect(int port) {
-        ManagedChannel channel = GrpcServers.networkChannel("127.0.0.1:" + port).build();
+        ManagedChannel channel =
+                GrpcServers.networkChannel("127.0.0.1:" + port, InsecureChannelCredentials.create())
+                        .build();
         Reconnection.keepTrying(
                 channel, PAUSE, RandomGeneratorFactory.of("L64X128MixRandom").create(20_261_123));
         var _ = channel.getState(true);

@@ -7,6 +7,7 @@ import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.LogInRequest;
 import io.culver.proto.mailbox.v1.LogInResponse;
 import io.grpc.Context;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -40,7 +41,11 @@ class StoppingNodeTest {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         List.of(new Silent().bindService()),
                         threads);
-        channel = GrpcServers.networkChannel("127.0.0.1:" + server.getPort()).build();
+        channel =
+                GrpcServers.networkChannel(
+                                "127.0.0.1:" + server.getPort(),
+                                InsecureChannelCredentials.create())
+                        .build();
     }
 
     @AfterEach

@@ -218,7 +218,10 @@ class EventsIT {
                     };
             assertThrows(
                     CancellationException.class,
-                    () -> client.follow(new FollowEvents(name, Optional.empty()), handler));
+                    () ->
+                            client.follow(
+                                    new FollowEvents(name, Optional.empty(), Optional.empty()),
+                                    handler));
             assertEquals(0, client.run(new ShowReceiver(name, Optional.empty())).waitingAccounts());
         }
         assertEquals(LongStream.rangeClosed(1, count).boxed().toList(), uids);

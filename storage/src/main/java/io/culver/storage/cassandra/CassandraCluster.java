@@ -11,14 +11,10 @@ import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.instrumentation.cassandra.v4_4.CassandraTelemetry;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** Opens Culver's keyspace in a Cassandra cluster. */
 public final class CassandraCluster {
-    /** Prepares the statements of a store, which closes the client when it is closed. */
-    @FunctionalInterface
-    public interface Tables<T> {
-        T prepare(CqlClient client);
-    }
 
     private CassandraCluster() {}
 
@@ -28,6 +24,7 @@ public final class CassandraCluster {
      *
      * @param telemetry gets a span for each statement
      * @param meters get the number of nodes that {@link StartupChecks} rejects
+     * @param tables prepares the statements of a store, which closes the client when it is closed
      * @throws UnreachableStoreException if the cluster does not answer within about 15 seconds
      * @throws UnusableStoreException if it refuses the login, has no such data centre, or is not
      *     configured as the store needs it
@@ -36,7 +33,7 @@ public final class CassandraCluster {
             CassandraConfig config,
             OpenTelemetry telemetry,
             MeterRegistry meters,
-            Tables<T> tables) {
+            Function<CqlClient, T> tables) {
         return open(config, Optional.empty(), telemetry, meters, tables);
     }
 
@@ -44,7 +41,8 @@ public final class CassandraCluster {
      * Creates the keyspace for a backup, or opens it again. No other process can use it until
      * {@link ClusterSurvey#finishRestore}. Fails as {@link #open}.
      */
-    public static <T> T openToRestore(CassandraConfig config, UUID backup, Tables<T> tables) {
+    public static <T> T openToRestore(
+            CassandraConfig config, UUID backup, Function<CqlClient, T> tables) {
         return open(
                 config,
                 Optional.of(backup),
@@ -58,7 +56,7 @@ public final class CassandraCluster {
             Optional<UUID> restored,
             OpenTelemetry telemetry,
             MeterRegistry meters,
-            Tables<T> tables) {
+            Function<CqlClient, T> tables) {
 
         var connector = new Connector(config);
         try (CqlSession session = connector.connectToChangeTheSchema()) {
@@ -75,7 +73,7 @@ public final class CassandraCluster {
         CqlSession session =
                 CassandraTelemetry.create(telemetry).wrap(connector.connectToKeyspace(unsupported));
         try {
-            T store = tables.prepare(new CqlClient(session, config.requestTimeout()));
+            T store = tables.apply(new CqlClient(session, config.requestTimeout()));
             Gauge.builder("culver_cassandra_unfit_nodes", unsupported, UnsupportedNodes::count)
                     .strongReference(true)
                     .register(meters);

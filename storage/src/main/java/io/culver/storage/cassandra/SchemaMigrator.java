@@ -114,14 +114,6 @@ final class SchemaMigrator {
     }
 
     /**
-     * Creates or upgrades the keyspace. The nodes need to agree on the schema only if it changes:
-     * those of different major versions never do.
-     */
-    void migrate() {
-        migrate(Optional.empty());
-    }
-
-    /**
      * As {@link #migrate()}.
      *
      * @param restored the backup that is to be restored into the keyspace; all other processes

@@ -40,15 +40,6 @@ record RemoteMessage(
      */
     record Numbers(long position, long modSeq, Optional<InternalDate> saved) {}
 
-    RemoteMessage(
-            Uid uid,
-            long size,
-            Optional<InternalDate> date,
-            Flags flags,
-            Optional<Octets> content) {
-        this(uid, size, date, flags, content, new Numbers(0, 0, Optional.empty()));
-    }
-
     /** {@code date-time} RFC 9051 §9 */
     private static final DateTimeFormatter DATE =
             new DateTimeFormatterBuilder()

@@ -71,7 +71,12 @@ class MessageBatchTest {
         for (int uid = 1; uid <= 3; uid++) {
             listed.add(
                     new RemoteMessage(
-                            new Uid(uid), size, Optional.empty(), Flags.NONE, Optional.empty()));
+                            new Uid(uid),
+                            size,
+                            Optional.empty(),
+                            Flags.NONE,
+                            Optional.empty(),
+                            new RemoteMessage.Numbers(0, 0, Optional.empty())));
         }
         try (var server = new ScriptedServer("", answers);
                 var mail =

@@ -62,7 +62,13 @@ class MigratedMessagesTest {
         assertEquals(Optional.of(entry(1)), migrated.find(VALIDITY, message(1)));
         assertEquals(Optional.empty(), migrated.find(VALIDITY + 1, message(1)));
         var other =
-                new RemoteMessage(new Uid(1), 99, Optional.empty(), Flags.NONE, Optional.empty());
+                new RemoteMessage(
+                        new Uid(1),
+                        99,
+                        Optional.empty(),
+                        Flags.NONE,
+                        Optional.empty(),
+                        new RemoteMessage.Numbers(0, 0, Optional.empty()));
         assertEquals(Optional.empty(), migrated.find(VALIDITY, other));
     }
 
@@ -87,6 +93,11 @@ class MigratedMessagesTest {
 
     private static RemoteMessage message(long uid) {
         return new RemoteMessage(
-                new Uid(uid), 100 + uid, Optional.empty(), Flags.NONE, Optional.empty());
+                new Uid(uid),
+                100 + uid,
+                Optional.empty(),
+                Flags.NONE,
+                Optional.empty(),
+                new RemoteMessage.Numbers(0, 0, Optional.empty()));
     }
 }

@@ -10,7 +10,9 @@ import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
+import io.culver.imap.netty.Proxies;
 import io.culver.imap.protocol.LoginConfig;
+import io.culver.model.NameForm;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.transcript.Transcripts;
 import java.net.InetAddress;
@@ -38,12 +40,15 @@ class I18nLevelTest {
                             true,
                             true,
                             LoginConfig.STANDARD,
-                            List.of(),
+                            new Proxies(List.of(), List.of(), List.of()),
                             AdmissionConfig.STANDARD,
                             Timeouts.STANDARD,
                             UploadConfig.STANDARD,
                             MessageLimitConfig.UNLIMITED,
-                            DrainConfig.AT_ONCE));
+                            DrainConfig.AT_ONCE,
+                            NameForm.STANDARD,
+                            Optional.empty(),
+                            List.of()));
 
     @TestFactory
     Stream<DynamicTest> comparesByCasemap() {

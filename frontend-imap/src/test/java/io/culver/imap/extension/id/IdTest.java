@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.culver.imap.host.LocalPeer;
+import io.culver.imap.protocol.Dialect;
 import io.culver.imap.protocol.Grammar;
 import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.Session;
@@ -45,7 +46,10 @@ class IdTest {
     private void sendId(String arguments) {
         var id = new Id();
         var client = id.parse(new ArgumentReader(Frame.of(" " + arguments), false));
-        id.run(client, session, new Responder(new ResponseWriter(octets -> {}, false)));
+        id.run(
+                client,
+                session,
+                new Responder(new ResponseWriter(octets -> {}, false), Dialect.IMAP));
     }
 
     private List<Object> clients() {

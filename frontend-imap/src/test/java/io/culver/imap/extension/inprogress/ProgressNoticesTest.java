@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.imap.protocol.Dialect;
 import io.culver.imap.protocol.Responder;
 import io.culver.imap.session.DisconnectedException;
 import io.culver.imap.wire.OctetSink;
@@ -26,7 +27,7 @@ class ProgressNoticesTest {
     private final ProgressNotices notices = new ProgressNotices(Duration.ofMillis(5));
 
     private Responder responder(String tag, OctetSink sink) {
-        var out = new Responder(new ResponseWriter(sink, false));
+        var out = new Responder(new ResponseWriter(sink, false), Dialect.IMAP);
         out.begin(tag);
         return out;
     }

@@ -44,10 +44,6 @@ public record ChangeRetention(
         }
     }
 
-    public ChangeRetention(LoginName account, Optional<RetentionPeriod> period) {
-        this(account, period, false);
-    }
-
     /** The period that applies afterwards. */
     public record Retained(Duration retention) {}
 

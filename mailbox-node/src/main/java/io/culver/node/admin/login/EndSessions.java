@@ -37,11 +37,6 @@ public record EndSessions(
     /** The number of ended sessions, and of front ends that did not respond. */
     public record Ended(int sessions, int silentFrontEnds) {}
 
-    /** All sessions of the target. */
-    public EndSessions(AccountOrSession target) {
-        this(target, Optional.empty());
-    }
-
     @Override
     public Audit audit() {
         return Audit.of("end-sessions").withAccount(target.login());

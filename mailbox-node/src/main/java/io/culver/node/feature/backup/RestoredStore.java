@@ -89,14 +89,6 @@ public final class RestoredStore {
     }
 
     /**
-     * Marks the store as a copy, and begins a new life of each account, also of deleted ones. Can
-     * be repeated after a failure.
-     */
-    public void repairAll(DeletionsMeanwhile deletions, Listener out) {
-        repairAll(deletions, () -> {}, out);
-    }
-
-    /**
      * The same, and calls {@code opened} before the pass over all accounts. From then on nodes may
      * use the store, and finish the work after a failure.
      */

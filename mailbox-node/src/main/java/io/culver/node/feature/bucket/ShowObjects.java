@@ -37,10 +37,6 @@ public record ShowObjects(
         implements Operation<BucketTopic, ShowObjects.Shown> {
     private static final double MEBIBYTE = 1 << 20;
 
-    public ShowObjects(List<LoginName> accounts) {
-        this(accounts, false);
-    }
-
     /**
      * The state of the buckets, and where the mail is.
      *

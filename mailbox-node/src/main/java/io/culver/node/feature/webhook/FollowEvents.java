@@ -41,11 +41,6 @@ public record FollowEvents(
         var _ = accounts(share);
     }
 
-    /** For all accounts. */
-    public FollowEvents(ReceiverName name, Optional<DomainName> domain) {
-        this(name, domain, Optional.empty());
-    }
-
     private static AccountShare accounts(Optional<String> share) {
         return share.map(it -> AccountShare.parse(it, EventLimits.SHARES)).orElse(AccountShare.ALL);
     }

@@ -9,7 +9,6 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,11 +107,6 @@ final class Poster implements AutoCloseable {
                                 .setMaxConnTotal(most)
                                 .setMaxConnPerRoute(most)
                                 .build());
-    }
-
-    /** The result is absent after a status 2xx. It never has text of the response. */
-    Optional<Refusal> post(URI address, SignedCall call) {
-        return post(address, call.headers(), call.body().getBytes(StandardCharsets.UTF_8));
     }
 
     Optional<Refusal> post(URI address, Map<String, String> headers, byte[] body) {

@@ -17,10 +17,8 @@ import io.culver.node.frame.api.Commands;
 import io.culver.node.frame.api.OutsideAddresses;
 import io.culver.node.frame.api.Topic;
 import io.culver.node.frame.walk.AllAccounts;
-import io.culver.node.frame.walk.WalkTopic;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -57,11 +55,6 @@ public record WebhookTopic(
                             "receiver",
                                     "Adds and removes webhooks and other programs that get events.",
                             "event", "Shows what happens in accounts, for programs."));
-
-    /** For the only node. */
-    public static WebhookTopic of(MailboxService core, OutsideAddresses outside) {
-        return of(core, outside, WalkTopic.of(core, Optional.empty()).accounts());
-    }
 
     public static WebhookTopic of(MailboxService core, OutsideAddresses outside, AllAccounts all) {
         NodeEnvironment node = core.node();

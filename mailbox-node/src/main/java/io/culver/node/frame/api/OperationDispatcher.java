@@ -23,10 +23,6 @@ public final class OperationDispatcher {
     private final Map<OperationType, Topic> topics = new ConcurrentHashMap<>();
     private volatile BiConsumer<Operation<?, ?>, Caller> checks = (_, _) -> {};
 
-    public OperationDispatcher(Accounts accounts, AccountDirectory directory, Peers peers) {
-        this(accounts, directory, peers, Optional.empty());
-    }
-
     /**
      * @param roster absent in a process with all roles
      */

@@ -15,8 +15,4 @@ import java.util.function.Supplier;
  * @param mailbox the mailbox nodes; absent in a process with all roles
  */
 public record Surroundings(
-        Path data, Supplier<Channel> own, Nodes search, Optional<Nodes> mailbox, Sensors sensors) {
-    public Surroundings(Path data, Supplier<Channel> own, Nodes search, Optional<Nodes> mailbox) {
-        this(data, own, search, mailbox, Sensors.NONE);
-    }
-}
+        Path data, Supplier<Channel> own, Nodes search, Optional<Nodes> mailbox, Sensors sensors) {}

@@ -256,7 +256,7 @@ class AccountRightsTest {
     @Test
     void showsWhatAnAccountIsFor() {
         ofA.run(new SetSharedAccount(ada, Switch.ON));
-        ofA.run(new ChangeRetention(ada, Optional.of(new RetentionPeriod("12h"))));
+        ofA.run(new ChangeRetention(ada, Optional.of(new RetentionPeriod("12h")), false));
         node.run(new SetActsForOthers(ada, Switch.ON));
         node.core().mail().owners().statuses().hold(node.accounts().find(ada));
 

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.source.IdentitySources;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.domain.Answer;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
@@ -30,6 +33,7 @@ import io.culver.node.frame.access.LogIn;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Continuation;
 import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.StoredFile;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.node.frame.api.TextForms;
@@ -77,16 +81,22 @@ public final class TestNode implements AutoCloseable {
                         MailboxServiceConfig.RETENTION,
                         0,
                         0,
-                        QuotaLimits.NONE);
+                        QuotaLimits.NONE,
+                        Duration.ofDays(1),
+                        false);
         mailbox =
                 new MailboxService(
                         config,
                         store,
+                        Optional.empty(),
                         new NoSearch(),
-                        clock,
-                        new SecureRandom(),
-                        new SimpleMeterRegistry(),
-                        OpenTelemetry.noop().getTracer(""));
+                        IdentitySources.NONE,
+                        NodeEnvironment.of(
+                                Peers.NONE,
+                                clock,
+                                new SecureRandom(),
+                                new SimpleMeterRegistry(),
+                                OpenTelemetry.noop().getTracer("")));
         String name = InProcessServerBuilder.generateName();
         var own = InProcessChannelBuilder.forName(name).build();
         channel = own;
@@ -111,7 +121,8 @@ public final class TestNode implements AutoCloseable {
                 new MailboxNode(
                         mailbox,
                         settings,
-                        new Surroundings(data, () -> own, Nodes.one(own), Optional.empty()));
+                        new Surroundings(
+                                data, () -> own, Nodes.one(own), Optional.empty(), Sensors.NONE));
         server =
                 InProcessServerBuilder.forName(name)
                         .executor(mailbox.threads())

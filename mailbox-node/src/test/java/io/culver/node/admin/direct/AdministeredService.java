@@ -10,6 +10,7 @@ import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.node.MailboxNode;
 import io.culver.node.NodeSettings;
 import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
@@ -54,7 +55,8 @@ final class AdministeredService extends RunningService {
                 new MailboxNode(
                         service,
                         NodeSettings.STANDARD,
-                        new Surroundings(folder, () -> own, Nodes.one(own), Optional.empty()));
+                        new Surroundings(
+                                folder, () -> own, Nodes.one(own), Optional.empty(), Sensors.NONE));
         server =
                 InProcessServerBuilder.forName(name)
                         .executor(service.threads())

@@ -144,7 +144,8 @@ class RestoredStoreIT {
                             new NewMailNotices((_, _) -> {}, Runnable::run),
                             Clock.systemUTC(),
                             new Random(),
-                            Runnable::run);
+                            Runnable::run,
+                            false);
             var upload = appends.begin(account, Attempt.first(new OpId(UUID.randomUUID())), INBOX);
             upload.start(new DataSize(size), Flags.NONE, Optional.empty());
             upload.write(ByteBuffer.wrap("x".repeat(size).getBytes(StandardCharsets.US_ASCII)));
@@ -172,6 +173,7 @@ class RestoredStoreIT {
                         new Random())
                 .repairAll(
                         deletions,
+                        () -> {},
                         new RestoredStore.Listener() {
                             @Override
                             public void restored(LoginName login, boolean isCut) {

@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -194,6 +195,7 @@ class SnapshotsTest {
                         it.disk(),
                         it.backup(),
                         it.lostChanges(),
+                        Optional.empty(),
                         it.layout(),
                         () -> {});
         new RestoredStore(
@@ -206,6 +208,7 @@ class SnapshotsTest {
                         new Random())
                 .repairAll(
                         new DeletionsMeanwhile(Set.of(), List.of()),
+                        () -> {},
                         new RestoredStore.Listener() {
                             @Override
                             public void restored(LoginName login, boolean isCut) {}

@@ -56,7 +56,7 @@ class DeletedAccountsTest extends MovingNode {
                         node.watch().check();
                     }
                 };
-        var mover = new Mover(node, mail, new ObjectReaders(node).store());
+        var mover = new Mover(node, mail, new ObjectReaders(node, (_, _) -> {}).store());
         var rounds =
                 new MoveRounds(
                         node, mover, new Collector(node, mail), store.accounts().directory());

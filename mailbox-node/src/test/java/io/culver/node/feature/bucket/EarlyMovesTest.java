@@ -98,7 +98,10 @@ class EarlyMovesTest extends MovingNode {
             EmailId email = deliver(LARGE);
             assertThrows(BucketException.class, () -> pass(1));
             assertTrue(
-                    ModelMail.read(new ObjectReaders(node).store().blobs(), email, blob(email))
+                    ModelMail.read(
+                                            new ObjectReaders(node, (_, _) -> {}).store().blobs(),
+                                            email,
+                                            blob(email))
                                     .size()
                             > LARGE);
         }

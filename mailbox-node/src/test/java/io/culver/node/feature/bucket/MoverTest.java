@@ -54,7 +54,7 @@ class MoverTest extends MovingNode {
         pass(9);
         EmailId recent = add(1, 100).getFirst();
         first.set(ObjectFault.HIDES, 1);
-        BlobStore blobs = new ObjectReaders(node).store().blobs().withoutBuckets();
+        BlobStore blobs = new ObjectReaders(node, (_, _) -> {}).store().blobs().withoutBuckets();
         assertEquals(
                 MailError.UNAVAILABLE,
                 assertThrows(MailException.class, () -> ModelMail.read(blobs, old, blob(old)))
@@ -84,7 +84,11 @@ class MoverTest extends MovingNode {
         assertThrows(MailException.class, () -> store.blobs().getUnencrypted(blob.id(), 0));
         assertEquals(
                 blob.size().octets(),
-                ModelMail.read(new ObjectReaders(node).store().blobs(), expunged, blob).size());
+                ModelMail.read(
+                                new ObjectReaders(node, (_, _) -> {}).store().blobs(),
+                                expunged,
+                                blob)
+                        .size());
     }
 
     @Test

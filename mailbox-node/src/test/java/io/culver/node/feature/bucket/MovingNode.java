@@ -94,7 +94,7 @@ abstract class MovingNode {
 
     /** Runs the rounds of some days, and returns how many messages were skipped. */
     long pass(int days) {
-        var mover = new Mover(node, mail, new ObjectReaders(node).store());
+        var mover = new Mover(node, mail, new ObjectReaders(node, (_, _) -> {}).store());
         var tally = new Tally(node.meters());
         for (int round = 0; round < 4 * days; round++) {
             clock.advance(DAY.dividedBy(4));
@@ -120,7 +120,7 @@ abstract class MovingNode {
     }
 
     void assertReadable() {
-        Store readers = new ObjectReaders(node).store();
+        Store readers = new ObjectReaders(node, (_, _) -> {}).store();
         mail.living.forEach((email, it) ->
                 assertEquals(it.meta(), ModelMail.meta(readers, email).orElseThrow().decode()));
         BlobStore blobs = readers.blobs();
@@ -131,7 +131,11 @@ abstract class MovingNode {
     MailError refusal(EmailId email, Blob blob) {
         return assertThrows(
                         MailException.class,
-                        () -> ModelMail.read(new ObjectReaders(node).store().blobs(), email, blob))
+                        () ->
+                                ModelMail.read(
+                                        new ObjectReaders(node, (_, _) -> {}).store().blobs(),
+                                        email,
+                                        blob))
                 .error();
     }
 

@@ -368,6 +368,7 @@ final class ObjectSimulation {
                             it.disk(),
                             it.backup(),
                             it.lostChanges(),
+                            Optional.empty(),
                             it.layout(),
                             () -> {});
             var config =
@@ -388,7 +389,7 @@ final class ObjectSimulation {
                             actor::sleep,
                             Runnable::run,
                             new CompositeMeterRegistry());
-            readers = new ObjectReaders(environment);
+            readers = new ObjectReaders(environment, (_, _) -> {});
             mover = new Mover(environment, world.mail, readers.store());
         }
 

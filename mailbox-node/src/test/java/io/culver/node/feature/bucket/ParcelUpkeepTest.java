@@ -180,7 +180,8 @@ class ParcelUpkeepTest extends MovingNode {
                         store.indexManifests(),
                         new IndexFiles(
                                 new FileChunks(store.blobs(), Runnable::run),
-                                Optional.of(new ObjectReaders(node).files())),
+                                Optional.of(new ObjectReaders(node, (_, _) -> {}).files())),
+                        _ -> {},
                         clock,
                         random);
         byte[] file = "lucene".repeat(400_000).getBytes(StandardCharsets.US_ASCII);

@@ -70,7 +70,7 @@ class SlimmingTest extends MovingNode {
     }
 
     private Tally bringBack() {
-        var returner = new Returner(node, mail, new ObjectReaders(node).store());
+        var returner = new Returner(node, mail, new ObjectReaders(node, (_, _) -> {}).store());
         int number = returner.begin();
         var tally = new Tally(node.meters());
         returner.visit(ACCOUNT, tally);
@@ -138,7 +138,7 @@ class SlimmingTest extends MovingNode {
     void expiryNeedsNoBucket() {
         EmailId email = moveOne();
         first.set(ObjectFault.AWAY, 1);
-        Store readers = new ObjectReaders(node).store();
+        Store readers = new ObjectReaders(node, (_, _) -> {}).store();
         assertEquals(
                 MailError.UNAVAILABLE,
                 assertThrows(MailException.class, () -> ModelMail.meta(readers, email)).error());
@@ -157,7 +157,10 @@ class SlimmingTest extends MovingNode {
         assertEquals(0, pass(UNTIL_MOVED));
         assertEquals(80, store.messages().get(ACCOUNT, emails).covered());
         MetaPage page =
-                new ObjectReaders(node).store().messages().get(ACCOUNT, emails, StoredMeta.WHOLE);
+                new ObjectReaders(node, (_, _) -> {})
+                        .store()
+                        .messages()
+                        .get(ACCOUNT, emails, StoredMeta.WHOLE);
         assertEquals(70, page.covered());
         assertEquals(Set.copyOf(emails.subList(0, 70)), page.found().keySet());
     }

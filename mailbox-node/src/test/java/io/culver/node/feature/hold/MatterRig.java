@@ -43,6 +43,7 @@ import io.culver.node.frame.access.LogIn;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Right;
+import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.node.frame.api.TextForms;
 import io.culver.proto.routing.Nodes;
@@ -95,7 +96,9 @@ abstract class MatterRig {
                         MailboxServiceConfig.RETENTION,
                         0,
                         0,
-                        QuotaLimits.NONE);
+                        QuotaLimits.NONE,
+                        Duration.ofDays(1),
+                        false);
 
         var environment =
                 NodeEnvironment.of(
@@ -118,7 +121,11 @@ abstract class MatterRig {
                         core,
                         NodeSettings.STANDARD,
                         new Surroundings(
-                                data, () -> channel, Nodes.one(channel), Optional.empty()));
+                                data,
+                                () -> channel,
+                                Nodes.one(channel),
+                                Optional.empty(),
+                                Sensors.NONE));
         ada = add(ADA);
         bob = add(BOB);
     }

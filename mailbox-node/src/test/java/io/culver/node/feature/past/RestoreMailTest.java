@@ -334,7 +334,8 @@ class RestoreMailTest {
                         OwnerRig.ACCOUNT,
                         writes,
                         new BlobId(new UUID(77, email.value())),
-                        new DataSize(octets.length));
+                        new DataSize(octets.length),
+                        false);
         writer.write(ByteBuffer.wrap(octets));
         rig.store().messages().put(OwnerRig.ACCOUNT, email, writer.finish());
         writes.await();

@@ -179,7 +179,7 @@ public final class JunkRig implements AutoCloseable {
         public void append(String mailbox, String... subjects) {
             var notices = new NewMailNotices((_, _) -> {}, Runnable::run);
             Upload upload =
-                    new AppendMessages(owners, store, notices, clock, random, threads)
+                    new AppendMessages(owners, store, notices, clock, random, threads, false)
                             .begin(account, Attempt.first(newOp()), new MailboxName(mailbox));
             for (String subject : subjects) {
                 byte[] message =

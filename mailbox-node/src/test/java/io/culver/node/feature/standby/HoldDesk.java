@@ -36,6 +36,7 @@ import io.culver.node.frame.access.RemoveAdministrator;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Right;
+import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.StoredFiles;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.node.frame.api.TextForms;
@@ -93,7 +94,11 @@ final class HoldDesk implements AutoCloseable {
                         site.core,
                         NodeSettings.STANDARD,
                         new Surroundings(
-                                folder, () -> nowhere, Nodes.one(nowhere), Optional.empty()));
+                                folder,
+                                () -> nowhere,
+                                Nodes.one(nowhere),
+                                Optional.empty(),
+                                Sensors.NONE));
         files = FileTopic.of(site.core).files();
         // The node's own topic would wait for the standby in real time.
         HoldSites standby =

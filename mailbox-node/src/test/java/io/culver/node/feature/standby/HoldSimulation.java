@@ -279,15 +279,18 @@ final class HoldSimulation {
         pair.primary.site.core.accounts().accounts().deletion().delete(login);
         person.isLive = false;
         follow();
-        var atPrimary = new SiteErasure(pair.primary.site.node, mutant == HoldMutant.ERASE_TELLS);
+        var atPrimary =
+                new SiteErasure(
+                        pair.primary.site.node, mutant == HoldMutant.ERASE_TELLS, true, _ -> false);
         for (int i = 0; i < 2; i++) {
             blindIf(
                     HoldMutant.ERASE,
                     pair.primary,
                     () -> answer(() -> atPrimary.erase(login, Optional.empty())));
         }
-        refusable(
-                () -> new SiteErasure(pair.standby.site.node, true).erase(login, Optional.empty()));
+        refusable(() ->
+                new SiteErasure(pair.standby.site.node, true, true, _ -> false)
+                        .erase(login, Optional.empty()));
     }
 
     private void reinit(Person person, boolean keeps) {

@@ -111,7 +111,9 @@ class RescuedHoldsTest {
         pair.force();
         pair.primary.deleteNow("ada");
         if (isRemoved) {
-            var _ = new SiteErasure(primary().node, true).erase(ADAS, Optional.empty());
+            var _ =
+                    new SiteErasure(primary().node, true, true, _ -> false)
+                            .erase(ADAS, Optional.empty());
         }
         assertEquals(Set.of(), pair.primary.stored(ADA));
         rescueSilently();

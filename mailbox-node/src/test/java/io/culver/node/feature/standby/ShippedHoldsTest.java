@@ -233,7 +233,9 @@ class ShippedHoldsTest {
         pair.primary.deleteNow("ada");
         assertRefused(
                 "under legal hold",
-                () -> new SiteErasure(standby().node, true).erase(ADAS, Optional.empty()));
+                () ->
+                        new SiteErasure(standby().node, true, true, _ -> false)
+                                .erase(ADAS, Optional.empty()));
     }
 
     @Test

@@ -109,7 +109,9 @@ final class SimulatedSite implements AutoCloseable {
                     MailboxServiceConfig.RETENTION,
                     0,
                     MailboxServiceConfig.SCANNED_MESSAGES,
-                    QuotaLimits.NONE);
+                    QuotaLimits.NONE,
+                    Duration.ofDays(1),
+                    false);
 
     final Store raw = MemoryStore.open();
     final SiteStore here;

@@ -220,7 +220,8 @@ class SiteCommandsTest {
     }
 
     private AccountId erase(Optional<AccountId> id) {
-        return new SiteErasure(second.node, true).erase(NAME, id.map(AccountId::toString));
+        return new SiteErasure(second.node, true, true, _ -> false)
+                .erase(NAME, id.map(AccountId::toString));
     }
 
     @Test

@@ -119,6 +119,7 @@ class DirectoryEventsTest {
                 store.disk(),
                 store.backup(),
                 lost,
+                Optional.empty(),
                 store.layout(),
                 store.onClose());
     }

@@ -9,15 +9,18 @@ import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.limits.LoginHistoryLimits;
+import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.contents.Upload;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.CallOrigin;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
@@ -58,6 +61,7 @@ import io.culver.node.frame.api.Pages;
 import io.culver.node.frame.api.RecordJson;
 import io.culver.node.frame.api.TextForms;
 import io.culver.node.frame.audit.AuditTopic;
+import io.culver.node.frame.walk.WalkTopic;
 import io.culver.testkit.net.WebhookServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
@@ -99,17 +103,25 @@ final class EventNode implements AutoCloseable {
                         MailboxServiceConfig.RETENTION,
                         0,
                         0,
-                        QuotaLimits.NONE);
+                        QuotaLimits.NONE,
+                        Duration.ofDays(1),
+                        false);
         service =
                 new MailboxService(
                         config,
                         store,
+                        Optional.empty(),
                         new NoSearch(),
-                        clock,
-                        new SecureRandom(),
-                        meters,
-                        TracerProvider.noop().get("test"));
-        topic = WebhookTopic.of(service, outside);
+                        IdentitySources.NONE,
+                        NodeEnvironment.of(
+                                Peers.NONE,
+                                clock,
+                                new SecureRandom(),
+                                meters,
+                                TracerProvider.noop().get("test")));
+        topic =
+                WebhookTopic.of(
+                        service, outside, WalkTopic.of(service, Optional.empty()).accounts());
         access =
                 AccessTopic.of(
                         service,
@@ -120,7 +132,10 @@ final class EventNode implements AutoCloseable {
                         ConsoleConfig.STANDARD);
         dispatcher =
                 new OperationDispatcher(
-                        accounts(), service.accounts().store().directory(), service.node().peers());
+                        accounts(),
+                        service.accounts().store().directory(),
+                        service.node().peers(),
+                        Optional.empty());
         dispatcher.add(WebhookTopic.COMMANDS, topic);
         dispatcher.add(AccessTopic.COMMANDS, access);
         topic.start();

@@ -147,7 +147,8 @@ class FollowEventsTest {
         for (int i = 0; i < EventLimits.STREAMS; i++) {
             open.add(new Follower(node, "panel", ""));
         }
-        var further = new FollowEvents(new ReceiverName("panel"), Optional.empty());
+        var further =
+                new FollowEvents(new ReceiverName("panel"), Optional.empty(), Optional.empty());
         Callable<MailError> attempt =
                 () ->
                         assertThrows(

@@ -15,6 +15,7 @@ import io.culver.testkit.net.WebhookServer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -59,7 +60,8 @@ class PosterTest {
     private Optional<Refusal> post(WebhookServer.Handler handler) throws Exception {
         server.start().answer(handler);
         try (Poster poster = poster(EventNode.LOOPBACK, Duration.ofMinutes(1))) {
-            return poster.post(server.address(), CALL);
+            return poster.post(
+                    server.address(), CALL.headers(), CALL.body().getBytes(StandardCharsets.UTF_8));
         }
     }
 
@@ -70,7 +72,10 @@ class PosterTest {
             for (String host :
                     List.of("127.0.0.1", "localhost", "2130706433", "[::ffff:127.0.0.1]")) {
                 String reason =
-                        poster.post(URI.create("http://" + host + ":" + port), CALL)
+                        poster.post(
+                                        URI.create("http://" + host + ":" + port),
+                                        CALL.headers(),
+                                        CALL.body().getBytes(StandardCharsets.UTF_8))
                                 .orElseThrow()
                                 .reason();
                 assertTrue(reason.contains("private network"), host + ": " + reason);
@@ -98,8 +103,18 @@ class PosterTest {
                 });
 
         try (Poster poster = poster(EventNode.LOOPBACK, Duration.ofMinutes(1))) {
-            assertEquals(Optional.empty(), poster.post(server.address(), CALL));
-            assertEquals(Optional.empty(), poster.post(server.address(), CALL));
+            assertEquals(
+                    Optional.empty(),
+                    poster.post(
+                            server.address(),
+                            CALL.headers(),
+                            CALL.body().getBytes(StandardCharsets.UTF_8)));
+            assertEquals(
+                    Optional.empty(),
+                    poster.post(
+                            server.address(),
+                            CALL.headers(),
+                            CALL.body().getBytes(StandardCharsets.UTF_8)));
         }
 
         assertEquals(1, clients.size());
@@ -174,12 +189,23 @@ class PosterTest {
         try (Poster poster = poster(EventNode.LOOPBACK, Duration.ofMillis(300))) {
             assertEquals(
                     "no response within 300 ms",
-                    poster.post(server.address(), CALL).orElseThrow().reason());
+                    poster.post(
+                                    server.address(),
+                                    CALL.headers(),
+                                    CALL.body().getBytes(StandardCharsets.UTF_8))
+                            .orElseThrow()
+                            .reason());
         }
         server.kill();
         try (Poster poster = poster(EventNode.LOOPBACK, Duration.ofMinutes(1))) {
             assertEquals(
-                    "no connection", poster.post(server.address(), CALL).orElseThrow().reason());
+                    "no connection",
+                    poster.post(
+                                    server.address(),
+                                    CALL.headers(),
+                                    CALL.body().getBytes(StandardCharsets.UTF_8))
+                            .orElseThrow()
+                            .reason());
         }
     }
 
@@ -212,9 +238,23 @@ class PosterTest {
                                 threads,
                                 clock,
                                 Duration.ofMinutes(1))) {
-            assertEquals(Optional.empty(), trusting.post(named, CALL));
-            assertTrue(trusting.post(other, CALL).orElseThrow().reason().startsWith("TLS failed"));
-            assertTrue(usual.post(named, CALL).orElseThrow().reason().startsWith("TLS failed"));
+            assertEquals(
+                    Optional.empty(),
+                    trusting.post(
+                            named, CALL.headers(), CALL.body().getBytes(StandardCharsets.UTF_8)));
+            assertTrue(
+                    trusting.post(
+                                    other,
+                                    CALL.headers(),
+                                    CALL.body().getBytes(StandardCharsets.UTF_8))
+                            .orElseThrow()
+                            .reason()
+                            .startsWith("TLS failed"));
+            assertTrue(
+                    usual.post(named, CALL.headers(), CALL.body().getBytes(StandardCharsets.UTF_8))
+                            .orElseThrow()
+                            .reason()
+                            .startsWith("TLS failed"));
         } finally {
             https.stop(0);
         }

@@ -176,12 +176,17 @@ class ReceiverDomainsTest {
                 MailError.PERMISSION_DENIED,
                 refusal(() ->
                         access.check(
-                                new FollowEvents(new ReceiverName("all"), domain("")), caller)));
+                                new FollowEvents(
+                                        new ReceiverName("all"), domain(""), Optional.empty()),
+                                caller)));
         assertEquals(
                 MailError.NO_SUCH_ACCOUNT,
                 refusal(() ->
                         access.check(
-                                new FollowEvents(new ReceiverName("panel"), domain("b.example")),
+                                new FollowEvents(
+                                        new ReceiverName("panel"),
+                                        domain("b.example"),
+                                        Optional.empty()),
                                 caller)));
     }
 }

@@ -209,6 +209,7 @@ class ReceiversTest {
                 store.disk(),
                 store.backup(),
                 store.lostChanges(),
+                Optional.empty(),
                 store.layout(),
                 store.onClose());
     }

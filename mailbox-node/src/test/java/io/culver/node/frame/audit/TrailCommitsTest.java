@@ -205,7 +205,8 @@ class TrailCommitsTest {
         commit(
                 new Request.RememberIds(
                         Map.of(SeenIds.key("a"), clock.instant().plusSeconds(90)),
-                        clock.instant()));
+                        clock.instant(),
+                        false));
         commit(new Request.CreateMailbox(new MailboxName("a"), Optional.empty()));
 
         assertEquals(List.of(), historyCalls);

@@ -157,6 +157,7 @@ class RestoredHoldsTest extends ExpiredMailFixture {
                         store.disk(),
                         store.backup(),
                         lost,
+                        Optional.empty(),
                         store.layout(),
                         () -> {});
 

@@ -26,6 +26,7 @@ import io.culver.node.frame.access.AddAdministrator;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Commands;
 import io.culver.node.frame.api.Operation;
+import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.StoredFile;
 import io.culver.node.frame.api.StoredFiles;
 import io.culver.node.frame.api.Surroundings;
@@ -46,6 +47,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,7 +88,9 @@ final class TaskNode {
                         MailboxServiceConfig.RETENTION,
                         0,
                         0,
-                        QuotaLimits.NONE);
+                        QuotaLimits.NONE,
+                        Duration.ofDays(1),
+                        false);
         service =
                 new MailboxService(
                         config,
@@ -113,7 +117,8 @@ final class TaskNode {
                                 data,
                                 () -> channelWithToken,
                                 Nodes.one(channel),
-                                Optional.empty()));
+                                Optional.empty(),
+                                Sensors.NONE));
         node.add(
                 new Commands<>(List.of(Count.class, MakeSecret.class), Map.of()),
                 new Counting(this));

@@ -110,6 +110,7 @@ public final class CassandraStore {
                         new Disk(() -> {}, Optional.empty(), Optional.of(client.compaction())),
                         StoreBackup.NONE,
                         LostChanges.NONE,
+                        Optional.empty(),
                         () -> client.layout(id, randomId),
                         client::close));
     }

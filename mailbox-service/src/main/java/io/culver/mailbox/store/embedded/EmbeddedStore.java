@@ -67,6 +67,7 @@ public final class EmbeddedStore {
                                 Optional.empty()),
                         new EmbeddedBackup(database, marks),
                         recovery,
+                        Optional.empty(),
                         () -> new StoreLayout(StoreLayout.Kind.EMBEDDED, id, List.of()),
                         database::close));
     }

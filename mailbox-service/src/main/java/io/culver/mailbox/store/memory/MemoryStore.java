@@ -10,6 +10,7 @@ import io.culver.storage.LostChanges;
 import io.culver.storage.StoreBackup;
 import io.culver.storage.StoreLayout;
 import java.util.List;
+import java.util.Optional;
 
 /** A store in maps, lost when the process ends: for tests, simulations and trying Culver out. */
 public final class MemoryStore {
@@ -43,6 +44,7 @@ public final class MemoryStore {
                         Disk.NONE,
                         StoreBackup.NONE,
                         LostChanges.NONE,
+                        Optional.empty(),
                         () ->
                                 new StoreLayout(
                                         StoreLayout.Kind.MEMORY, "a store in memory", List.of()),

@@ -25,16 +25,6 @@ public record ObjectsConfig(
         boolean isSingleCopy,
         DataSize rate,
         Optional<DataSize> large) {
-    /** Without early moves. */
-    public ObjectsConfig(
-            List<Bucket> buckets,
-            SealingKeys keys,
-            ObjectTimes times,
-            boolean deletesRows,
-            boolean isSingleCopy,
-            DataSize rate) {
-        this(buckets, keys, times, deletesRows, isSingleCopy, rate, Optional.empty());
-    }
 
     public ObjectsConfig {
         buckets = List.copyOf(buckets);

@@ -20,11 +20,6 @@ public final class ObjectReaders {
     private final Store store;
     private final BucketFiles files;
 
-    /** Reads nothing yet. */
-    public ObjectReaders(ObjectEnvironment environment) {
-        this(environment, (_, _) -> {});
-    }
-
     /** The same, where {@code onNew} gets the size of each content that is stored. */
     public ObjectReaders(ObjectEnvironment environment, BiConsumer<AccountId, DataSize> onNew) {
         Executor threads = environment.threads();

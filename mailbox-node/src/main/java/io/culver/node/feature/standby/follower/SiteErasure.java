@@ -36,11 +36,6 @@ public record SiteErasure(
     private static final int NAMED = 20;
     private static final String FIRST = "first run 'culver account delete --now' at the primary";
 
-    /** For a caller who has the whole installation. */
-    public SiteErasure(StandbyNode node, boolean knowsOfHolds) {
-        this(node, knowsOfHolds, true, _ -> false);
-    }
-
     private AccountDirectory directory() {
         return node.here().plainAccounts().directory();
     }
