@@ -1,9 +1,15 @@
 package io.culver.standalone.whole;
 
 import static io.culver.testkit.Eventually.eventually;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.nio.ByteBuffer;
+import java.util.regex.Pattern;
+import java.util.regex.MatchResult;
+import com.google.protobuf.ByteString;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.util.HexFormat;
 import java.nio.charset.StandardCharsets;
 import io.culver.standalone.past.StoredKeyspace;
@@ -47,6 +53,8 @@ class EventsIT {
     private static final int APPENDED_AT_ONCE = 100;
     private static final int RECORDED = 400;
     private static final String UPGRADED = "upgraded_events";
+    private static final Pattern CALLED_ROW =
+ Pattern.compile("(?<=\"receiver\", \"name\": \"called\", \"value\": \"0x)\\p{XDigit}+");
     private static final String SETTING = "http: {private-targets: 127.0.0.1}";
 
     @TempDir private Path folder;
@@ -146,16 +154,12 @@ class EventsIT {
     @Timeout(900)
     void eventsThatWaitSurviveAnUpgrade() throws Exception {
         Path archive = EarlierVersion.THIRD.recorded("events.cql.gz");
-        Path address = EarlierVersion.THIRD.recorded("events.txt");
         try (var keyspace = new StoredKeyspace(CassandraNode.shared())) {
             if (EarlierVersion.THIRD.isRewritten()) {
                 leaveEvents(Files.createDirectory(folder.resolve("earlier")));
                 keyspace.save(UPGRADED, archive);
-                Files.writeString(address, receiver.address().toString());
             } else {
-                // The recorded port may be in use. All reserved ports have five digits.
-                String recorded = hex(Files.readString(address));
-                keyspace.load(archive, it -> it.replace(recorded, hex(receiver.address().toString())));
+                keyspace.load(archive, it -> CALLED_ROW.matcher(it).replaceFirst(this::readdressed));
             }
         }
         List<Integer> ports = List.of(CulverProcess.freePort(), CulverProcess.freePort());
@@ -197,8 +201,14 @@ class EventsIT {
         }
     }
 
-    private static String hex(String text) {
-        return HexFormat.of().formatHex(text.getBytes(StandardCharsets.US_ASCII));
+    /** Gives the recorded receiver this test's port, and a new checksum. Both have five digits. */
+    private String readdressed(MatchResult row) {
+        ByteBuffer message = ChecksummedFrame.open(ByteBuffer.wrap(HexFormat.of().parseHex(row.group())));
+        String changed =
+                ByteString.copyFrom(message)
+                        .toString(ISO_8859_1)
+                        .replaceFirst("http://127.0.0.1:\\d{5}/events", receiver.address().toString());
+        return HexFormat.of().formatHex(ChecksummedFrame.seal(ByteString.copyFrom(changed, ISO_8859_1)).toArray());
     }
 
     private void fetch(Path data, int count) {
