@@ -2,6 +2,7 @@ package io.culver.standalone.past;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.regex.Pattern;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
@@ -37,6 +38,7 @@ class PastBackupsIT {
     private static final String PLAIN = "cassandra-backup.zip";
     private static final String SHARED = "cassandra-backup-shared.zip";
     private static final String MESSAGES = "cassandra-backup.txt";
+    private static final Pattern CLUSTER = Pattern.compile("\"cluster\" ?: ?\"([^\"]+)\"");
 
     /** The node is never restarted, so a new table need not flush Cassandra's own tables. */
     private static final List<String> CHEAP_TABLES =
@@ -85,7 +87,7 @@ class PastBackupsIT {
 
         CulverProcess.run("backup", "--check", backup);
         String loader = "--loader=" + programs.bin().resolve("sstableloader");
-        CulverProcess.run("restore", site.config(), loader, backup);
+        CulverProcess.run("restore", site.config(), loader, "--from-cluster=" + clusterOf(backup), backup);
 
         try (CulverProcess _ = site.start()) {
 PastSite.assertNotFinalized(site.data);
@@ -94,6 +96,12 @@ PastSite.assertNotFinalized(site.data);
                     ShownMail.messagesOf(site.imap, PastMail.ALICE));
             site.run("account", "verify", "--all", "--content");
         }
+    }
+
+    /** Each Cassandra of a test has a name of its own. */
+    private static String clusterOf(String backup) throws IOException {
+        String plan = Files.readString(Path.of(backup, "backup.json"));
+        return CLUSTER.matcher(plan).results().findFirst().orElseThrow().group(1);
     }
 
     /** Shared backups are in directories that are named by their time. */
