@@ -79,10 +79,7 @@ class EarlierIdsIT {
                     List.of(TimelineRow.Offer.ASK, TimelineRow.Offer.NONE),
                     rows(client).stream().limit(2).map(TimelineRow::offer).toList());
             assertTrue(bringBack(client, List.of(), false).messages() > 0);
-            // Only the replaced draft is still missing.
-            assertEquals(
-                    List.of("Drafts"),
-                    losses(client).stream().map(it -> it.mailbox().value()).toList());
+            assertEquals(List.of(), losses(client));
         }
     }
 

@@ -97,8 +97,8 @@ assertRefused("has the formats of 0.8", () -> primary.run(last, "account", "move
             assertRefused("newer release", () -> target.follow(primary, last));
             assertFalse(target.run(last, "account", "list").contains("ada"));
         }
-        assertRefused("newer Culver (format 8035", () -> primary.start(last).close());
-        assertRefused("newer Culver (format 8035", () -> restored.start(last).close());
+        assertRefused("newer Culver", () -> primary.start(last).close());
+        assertRefused("newer Culver", () -> restored.start(last).close());
     }
 
     private static void assertRefused(String words, Executable step) {

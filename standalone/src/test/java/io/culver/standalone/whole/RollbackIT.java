@@ -94,7 +94,7 @@ class RollbackIT {
         replaceStandby(Version.THIS);
         replaceCluster(Version.THIS);
         finalizeBothSites();
-        assertRefused("has the formats of 0.8", () -> must(primary(), "account move arriving --to=" + other.data));
+        assertRefused("has the formats of 0.8", () -> must(primary(), "account move ada --to=" + other.data));
         loads.getLast().end();
         assertPrimaryIsWhole(Version.THIS);
         assertStandbyIsWhole();
