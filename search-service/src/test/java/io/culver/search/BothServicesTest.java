@@ -6,17 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.culver.accounts.AccountsConfig;
-import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.MailboxService;
-import io.culver.mailbox.MailboxServiceConfig;
-import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.codec.StoredIndexCodec;
 import io.culver.mailbox.codec.meta.StoredMeta;
-import io.culver.mailbox.grpc.SearchServiceClient;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.IndexManifest;
@@ -33,7 +27,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.OpId;
-import io.culver.model.QuotaLimits;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
@@ -64,7 +57,6 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.opentelemetry.api.trace.TracerProvider;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -113,27 +105,7 @@ class BothServicesTest {
 
     @BeforeEach
     void start() throws IOException {
-        mailbox =
-                new MailboxService(
-                        new MailboxServiceConfig(
-                                AccountsConfig.of(1).withCheapHashes(),
-                                DataSize.ofMebibytes(64),
-                                MailboxServiceConfig.RETENTION,
-                                0,
-                                MailboxServiceConfig.SCANNED_MESSAGES,
-                                QuotaLimits.NONE,
-                                Duration.ofDays(1),
-                                false),
-                        store,
-                        Optional.empty(),
-                        new SearchServiceClient(Nodes.one(toSearch)),
-                        IdentitySources.NONE,
-                        NodeEnvironment.of(
-                                Peers.NONE,
-                                Clock.systemUTC(),
-                                new SecureRandom(),
-                                new SimpleMeterRegistry(),
-                                TracerProvider.noop().get("test")));
+        mailbox = PlainMailboxService.on(store, toSearch);
         indexes = folder.resolve("indexes");
         mailboxServer = serve(mailboxName, mailbox.threads(), mailbox.services());
         startSearch(withCopies());

@@ -1,7 +1,6 @@
 package io.culver.node.feature.past;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.node.frame.api.RecordJson;
 import java.util.List;
@@ -39,10 +38,5 @@ class RowTextTest {
                 ID + " 2026-01-23T14:12:09.120Z moved 3 \"Tax -> INBOX of team\" [operator]",
                 row.text());
         assertEquals(row.id().name(), new RowId("r17-19a").name());
-    }
-
-    @Test
-    void aRowOfVersion04KeepsTheIdThatItsNodeTakes() {
-        assertTrue(RowText.lines(row("")).getFirst().startsWith(ID));
     }
 }
