@@ -231,7 +231,7 @@ public record MailCall(Given arguments, AccountEmails account, ApiRequest reques
         return withTotal(total)
                 .put("oldQueryState", sinceQueryState())
                 .put("newQueryState", state())
-                .<ObjectNode>set("removed", Ijson.strings(removed))
+                .set("removed", Ijson.strings(removed))
                 .set(
                         "added",
                         Ijson.array(

@@ -94,9 +94,7 @@ public final class MailMethods {
         Stream<ObjectNode> found =
                 call.read(rows, /* needsWholeHeader= */ false)
                         .map(email -> room.keep(() -> snippets.of(email, room)));
-        return call.response()
-                .<ObjectNode>set("list", Ijson.array(found))
-                .set("notFound", Ijson.texts(ids));
+        return call.response().set("list", Ijson.array(found)).set("notFound", Ijson.texts(ids));
     }
 
     private static List<EmailRow> rows(MailCall call, List<EmailId> ids) {

@@ -23,7 +23,7 @@ final class HeaderProperties {
                                             room.take(
                                                     Ijson.object()
                                                             .put("name", it.name())
-                                                            .<JsonNode>set("value", it.raw()))));
+                                                            .set("value", it.raw()))));
         }
         HeaderName name = HeaderName.parseToRead(property);
         Function<WrittenField, JsonNode> whole =

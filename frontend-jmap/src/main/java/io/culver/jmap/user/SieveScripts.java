@@ -52,8 +52,7 @@ public final class SieveScripts {
                 .put("maxNumberScripts", UserScripts.MAX)
                 .put("maxNumberRedirects", sieve.redirects())
                 .putNull("externalLists")
-                .<ObjectNode>set(
-                        "sieveExtensions", Ijson.strings(sieve.extensions().stream().sorted()))
+                .set("sieveExtensions", Ijson.strings(sieve.extensions().stream().sorted()))
                 .set("notificationMethods", Ijson.strings(sieve.notifyMethods().stream().sorted()));
     }
 

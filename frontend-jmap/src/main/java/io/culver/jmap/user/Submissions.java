@@ -164,7 +164,7 @@ public final class Submissions {
             Function<String, ObjectNode> address =
                     it -> Ijson.object().put("email", Ijson.clean(it)).putNull("parameters");
             sent.putObject("envelope")
-                    .<ObjectNode>set("mailFrom", address.apply(used.sender()))
+                    .set("mailFrom", address.apply(used.sender()))
                     .set("rcptTo", Ijson.array(used.recipients().stream().map(address)));
         }
         return sent;

@@ -43,8 +43,8 @@ public final class Vacations {
                 .put("isEnabled", vacation.isOn())
                 .put("fromDate", vacation.from().map(Instant::toString).orElse(null))
                 .put("toDate", vacation.until().map(Instant::toString).orElse(null))
-                .<ObjectNode>set("subject", textOrNull(vacation.subject()))
-                .<ObjectNode>set("textBody", textOrNull(vacation.text()))
+                .set("subject", textOrNull(vacation.subject()))
+                .set("textBody", textOrNull(vacation.text()))
                 .set("htmlBody", textOrNull(vacation.html()));
     }
 

@@ -2,7 +2,6 @@ package io.culver.standalone.whole;
 
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,10 +23,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -77,7 +78,6 @@ class RollbackIT {
 
     @Test
     void nothingIsLostAndTheLastReleaseIsRefusedAtTheEnd() throws Exception {
-        startTheLastRelease();
         hold("before");
 
         replaceStandby(Version.THIS);
@@ -94,14 +94,17 @@ class RollbackIT {
         replaceStandby(Version.THIS);
         replaceCluster(Version.THIS);
         finalizeBothSites();
-        assertRefused("has the formats of 0.8", () -> must(primary(), "account move ada --to=" + other.data));
+        assertRefused(
+                "has the formats of 0.8",
+                () -> must(primary(), "account move ada --to=" + other.data));
         loads.getLast().end();
         assertPrimaryIsWhole(Version.THIS);
         assertStandbyIsWhole();
         assertTheLastReleaseRefusesBothStores();
     }
 
-    private void startTheLastRelease() throws IOException, InterruptedException {
+    @BeforeEach
+    void startTheLastRelease() throws IOException, InterruptedException {
         release = EarlierVersion.last().checkout();
         cluster = new Cluster(folder, CassandraNode.shared(), "rollback");
         cluster.route(ports);
@@ -135,8 +138,7 @@ class RollbackIT {
     }
 
     private void startMailbox(int node) throws IOException, InterruptedException {
-        cluster.configure(
-                "site.port: %s\n  %s: false".formatted(sitePorts.get(node), FOUR_EYES));
+        cluster.configure("site.port: %s\n  %s: false".formatted(sitePorts.get(node), FOUR_EYES));
         running.put("mailbox " + node, cluster.startMailbox(ports.get(node)));
     }
 
@@ -183,7 +185,8 @@ class RollbackIT {
             awaitLoad();
             if (version == Version.THIS && node == 0) {
                 assertRefused(
-                        "mailbox node 127.0.0.1:%s is upgraded: it runs 0.7".formatted(ports.getLast()),
+                        "mailbox node 127.0.0.1:%s is upgraded: it runs 0.7"
+                                .formatted(ports.getLast()),
                         () -> must(primary(), FINALIZE));
             }
         }
@@ -272,11 +275,13 @@ class RollbackIT {
 
     private void assertTheLastReleaseRefusesBothStores() throws InterruptedException {
         for (String name : List.of("front end", "search", "mailbox 0", "mailbox 1", "standby")) {
-            running.get(name).kill();
+            Objects.requireNonNull(running.get(name)).kill();
         }
         use(Version.LAST);
         assertRefused("keyspace rollback was upgraded by a newer version", () -> startMailbox(0));
-        assertRefused("was written by a newer Culver", () -> standby.start(EarlierVersion.last()).close());
+        assertRefused(
+                "was written by a newer Culver",
+                () -> standby.start(EarlierVersion.last()).close());
     }
 
     private Path primary() {

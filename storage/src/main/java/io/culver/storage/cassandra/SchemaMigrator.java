@@ -114,7 +114,8 @@ final class SchemaMigrator {
     }
 
     /**
-     * As {@link #migrate()}.
+     * Creates or upgrades the keyspace. The nodes need to agree on the schema only if it changes:
+     * those of different major versions never do.
      *
      * @param restored the backup that is to be restored into the keyspace; all other processes
      *     refuse the keyspace from now on
@@ -163,7 +164,7 @@ final class SchemaMigrator {
 
     /** The row that is recorded once the formats of a release from 0.7 on may be written. */
     static int markOf(Release release) {
-        return FIRST_MARK + release.compareTo(Release.V0_7);
+        return FIRST_MARK + markedReleases().toList().indexOf(release);
     }
 
     /** The releases that have such a row, oldest first. */

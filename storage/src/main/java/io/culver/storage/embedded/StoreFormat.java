@@ -15,20 +15,22 @@ import java.nio.file.Path;
  *     last; 0 before the first such upgrade
  */
 record StoreFormat(int flags, int release) {
-    /** What a store may contain. The ordinal is the bit. */
+    /** What a store may contain. */
     enum Flag {
         /** Small messages are in the order of their email ids. */
-        SMALL_MESSAGES,
+        SMALL_MESSAGES(1),
         /** Some mail may be in a bucket only. */
-        BUCKET,
-        SITE,
-        HOLDS,
-        ENCRYPTED,
+        BUCKET(2),
+        SITE(4),
+        HOLDS(8),
+        ENCRYPTED(16),
         /** Chunks may have decoded base64. */
-        BASE64;
+        BASE64(32);
 
-        private int bit() {
-            return 1 << ordinal();
+        private final int bit;
+
+        Flag(int bit) {
+            this.bit = bit;
         }
     }
 
@@ -84,15 +86,15 @@ record StoreFormat(int flags, int release) {
     }
 
     boolean has(Flag flag) {
-        return (flags & flag.bit()) != 0;
+        return (flags & flag.bit) != 0;
     }
 
     StoreFormat with(Flag flag) {
-        return new StoreFormat(flags | flag.bit(), release);
+        return new StoreFormat(flags | flag.bit, release);
     }
 
     StoreFormat without(Flag flag) {
-        return new StoreFormat(flags & ~flag.bit(), release);
+        return new StoreFormat(flags & ~flag.bit, release);
     }
 
     /** Release 0.7 has flags for its formats, and knows no number. */

@@ -13,6 +13,8 @@ import java.util.function.Function;
 /** The calls that backups, imports and moves make directly. New commands are operations instead. */
 public record DirectTopic(List<BindableService> operatorServices) implements Topic {
     /**
+     * Serves the calls on a core.
+     *
      * @param backup copies the store to a directory, and returns until when the copy can be
      *     restored
      */
