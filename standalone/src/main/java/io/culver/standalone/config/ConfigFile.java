@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -63,11 +64,13 @@ public final class ConfigFile {
                         "%s in %s is a section: give it keys on the next lines, and no value"
                                 .formatted(key, file));
             }
-            if (!known.containsKey(key)) {
-                throw new ConfigurationException(
-                        "unknown key in %s: %s (culver.yml in the source lists all keys)"
-                                .formatted(file, key));
-            }
+        }
+        List<String> unknown =
+                values.keySet().stream().filter(it -> !known.containsKey(it)).sorted().toList();
+        if (!unknown.isEmpty()) {
+            throw new ConfigurationException(
+                    "unknown key in %s: %s (culver.yml in the source lists all keys)"
+                            .formatted(file, String.join(", ", unknown)));
         }
         values.replaceAll((key, value) ->
                 known.get(key) instanceof String && !value.equals("")

@@ -90,6 +90,8 @@ public final class ConfigurationCheck {
         try {
             harmless.put("culver.data", data.toString());
             harmless.put("culver.store", "memory");
+            // The real nodes would take this server for a member, and one with another store.
+            harmless.put("culver.mailbox.target", "127.0.0.1:0");
             harmless.keySet().removeIf(it -> it.startsWith("culver.objects."));
             harmless.put("culver.mailbox.successor-time", "0s");
             harmless.put("culver.warm-up", false);
@@ -126,6 +128,7 @@ public final class ConfigurationCheck {
         if (Set.of(Role.ALL, Role.MAILBOX).contains(Role.parse(settings.server().role()))) {
             Stores.check(settings);
         }
+        ServiceNodes.check("culver.mailbox.target", settings.mailbox().target());
         checkRelay(settings.lmtp().relay());
     }
 

@@ -5,6 +5,7 @@ import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.config.ConfigurationException;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.time.Duration;
@@ -49,17 +50,26 @@ final class ServiceNodes {
         ring.introduce(process.introduction());
         ring.probeWith(process.clock());
         ring.report(process.slowCalls()::servers);
-        ManagedChannel channel;
-        try {
-            channel = builder.build();
-        } catch (IllegalArgumentException wrong) {
-            throw new ConfigurationException(
-                    key + " is " + target + ": " + wrong.getMessage(), wrong);
-        }
+        ManagedChannel channel = build(builder, key, target);
         Reconnection.keepTrying(channel, RECONNECTION, process.random());
         process.closers().add(GrpcServers.closing(channel));
         var _ = channel.getState(true); // connects now: the ring is read before the first call
         RouteMetrics.register(service.toString(), ring, process.meters());
         return Nodes.of(process.tracing().calling(channel), ring);
+    }
+
+    /** Checks the form of a target, and makes no connection. */
+    static void check(String key, String target) {
+        var builder = GrpcServers.networkChannel(target, InsecureChannelCredentials.create());
+        var _ = build(builder, key, target).shutdownNow();
+    }
+
+    private static ManagedChannel build(NettyChannelBuilder builder, String key, String target) {
+        try {
+            return builder.build();
+        } catch (IllegalArgumentException wrong) {
+            throw new ConfigurationException(
+                    key + " is " + target + ": " + wrong.getMessage(), wrong);
+        }
     }
 }
