@@ -117,6 +117,21 @@ class FinalizeUpgradeTest {
     }
 
     @Test
+    void aStandbyThatHasNotHeardItsPrimaryWaitsForIt() throws IOException {
+        try (Site standby = open("standby")) {
+            try (Site primary = openUpgraded("primary")) {
+                standby.must(primary.invite());
+            }
+            standby.kill();
+
+            assertRefused("the primary has not reported this release", standby.run(FINALIZE));
+
+            standby.must("site promote --force");
+            standby.must(FINALIZE);
+        }
+    }
+
+    @Test
     void aFormerPrimaryFollowsAFinalizedSiteOnceItIsFinalized() throws IOException {
         try (Site first = openUpgraded("first");
                 Site second = open("second")) {

@@ -24,7 +24,7 @@ public record Upgrade(StoreMarks marks, Peers peers, Surroundings process, Other
         /** Why this site must wait for the other one. */
         Optional<String> obstacle();
 
-        /** Waits a few seconds for the standby's next report. */
+        /** Waits a few seconds for the other site's next report. */
         void awaitReport();
     }
 
@@ -48,7 +48,7 @@ public record Upgrade(StoreMarks marks, Peers peers, Surroundings process, Other
                 .or(this::hangingNode)
                 .ifPresent(Upgrade::refuse);
         if (otherSite.obstacle().isPresent()) {
-            otherSite.awaitReport(); // the standby may have been finalized a moment ago
+            otherSite.awaitReport(); // it may have taken its step a moment ago
             otherSite.obstacle().ifPresent(Upgrade::refuse);
         }
     }

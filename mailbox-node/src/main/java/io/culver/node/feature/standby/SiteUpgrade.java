@@ -3,7 +3,6 @@ package io.culver.node.feature.standby;
 import io.culver.model.Release;
 import io.culver.node.admin.cluster.Upgrade;
 import io.culver.node.feature.standby.follower.StandbyNode;
-import io.culver.node.feature.standby.link.SiteRole;
 import io.culver.node.feature.standby.primary.PrimaryCommands;
 import io.culver.node.feature.standby.store.Site;
 import java.util.Optional;
@@ -13,8 +12,9 @@ record SiteUpgrade(StandbyNode node, PrimaryCommands primary) implements Upgrade
     @Override
     public Optional<String> obstacle() {
         Site site = node.here().site().current();
-        if (site.role() == SiteRole.STANDBY && node.hasOlderPrimary()) {
-            return Optional.of("the primary still runs an earlier release: upgrade it first");
+        if (site.role().isStandby() && !node.hasUpgradedPrimary()) {
+            return Optional.of(
+                    "the primary has not reported this release: upgrade and start it first");
         }
         if (site.role().isReplaced()
                 || node.rows().standbyReport().mark().orElse(0) >= Release.latest().number()) {
@@ -30,6 +30,10 @@ record SiteUpgrade(StandbyNode node, PrimaryCommands primary) implements Upgrade
 
     @Override
     public void awaitReport() {
-        primary.awaitStandby();
+        if (node.here().site().known().role().isStandby()) {
+            node.askPrimary();
+        } else {
+            primary.awaitStandby();
+        }
     }
 }

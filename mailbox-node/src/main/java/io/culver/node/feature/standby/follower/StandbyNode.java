@@ -4,6 +4,7 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.work.Step;
+import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.feature.standby.link.FormerPrimary;
@@ -41,8 +42,8 @@ public final class StandbyNode {
 
     private boolean isClosed;
 
-    /** As the primary has last reported it to this node. */
-    private volatile int primaryRelease = Release.latest().number();
+    /** As the primary has last reported it to this node; 0 before that. */
+    private volatile int primaryRelease;
 
     public StandbyNode(SiteParts core, SiteRecords records, SiteConfig config, Pause pause) {
         this.core = core;
@@ -188,8 +189,17 @@ public final class StandbyNode {
         }
     }
 
-    public boolean hasOlderPrimary() {
-        return primaryRelease < Release.latest().number();
+    public boolean hasUpgradedPrimary() {
+        return primaryRelease >= Release.latest().number();
+    }
+
+    /** Learns the primary's release now, if it answers. */
+    public void askPrimary() {
+        try {
+            primaryRelease = primary().steer(Primary.Action.STATE, "").release();
+        } catch (LinkFailure | MailException _) {
+            // Its last report stands.
+        }
     }
 
     public synchronized void close() {
