@@ -61,7 +61,7 @@ public enum Release {
             return Optional.empty();
         }
         return Optional.of(
-                "has the formats of %s.%s, and the store that is to take them only those of %s: upgrade it, and run 'culver cluster finalize-upgrade' there"
+                "has the formats of %s.%s, and the store that is to take them only those of %s: finalize that store's upgrade first, by 'culver cluster finalize-upgrade'"
                         .formatted(mark / MINORS, mark % MINORS, this));
     }
 
