@@ -14,6 +14,7 @@ import io.culver.accounts.limits.IntentLimits;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.node.feature.standby.Hook;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.CqlClient;
@@ -74,7 +75,8 @@ class CutDirectoryIT {
     }
 
     private static Store storeOn(CqlSession connection) {
-        return CassandraStore.storeOn(new CqlClient(connection, Duration.ofSeconds(30)));
+        return CassandraStore.storeOn(
+                new CqlClient(connection, Duration.ofSeconds(30)), EncryptionConfig.NONE);
     }
 
     @AfterAll

@@ -76,11 +76,7 @@ public final class CassandraStore {
     }
 
     /** The store on a keyspace that was opened before. */
-    public static Store storeOn(CqlClient client) {
-        return storeOn(client, EncryptionConfig.NONE);
-    }
-
-    private static Store storeOn(CqlClient client, EncryptionConfig encryption) {
+    public static Store storeOn(CqlClient client, EncryptionConfig encryption) {
         var metas = new MessageMetaTable(client);
         var blobs = new CassandraBlobStore(new BlobChunkTable(client), metas, true);
         var marks = new KeyspaceMarks(client);
