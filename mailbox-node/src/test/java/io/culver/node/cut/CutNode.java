@@ -96,8 +96,8 @@ final class CutNode implements AutoCloseable {
     private final List<Runnable> closers = new CopyOnWriteArrayList<>();
     private Optional<Channel> forFrontEnds = Optional.empty();
 
-    /** Other nodes exist, and none has an earlier version unless the test says so. */
-    private record Others(World world, boolean skipsEmpty) implements Peers {
+    /** Other nodes exist. */
+    private record Others(boolean skipsEmpty) implements Peers {
         @Override
         public boolean belongsElsewhere(AccountId account) {
             return false;
@@ -113,11 +113,6 @@ final class CutNode implements AutoCloseable {
 
         @Override
         public void onMove(Runnable listener) {}
-
-        @Override
-        public List<Peers.Node> others() {
-            return world.peers;
-        }
 
         @Override
         public SweepShare sweepShare() {
@@ -173,7 +168,7 @@ final class CutNode implements AutoCloseable {
         var meters = new SimpleMeterRegistry();
         var environment =
                 new NodeEnvironment(
-                        new Others(world, false),
+                        new Others(false),
                         new NodeThreads(this::counted, this::realTime),
                         new Workload(2, meters),
                         world.clock,
@@ -310,7 +305,7 @@ final class CutNode implements AutoCloseable {
                         throw new CancellationException();
                     }
                 };
-        new Rounds(Runnable::run, new Others(world, true), pause, core.node().meters())
+        new Rounds(Runnable::run, new Others(true), pause, core.node().meters())
                 .run(Round.every(round.period(), round.name(), once));
     }
 

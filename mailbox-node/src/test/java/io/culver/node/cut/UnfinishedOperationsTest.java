@@ -11,12 +11,10 @@ import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Intent;
 import io.culver.mailbox.limits.SharingLimits;
-import io.culver.mailbox.peer.Peers;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Version;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -78,27 +76,15 @@ class UnfinishedOperationsTest extends WorldFixture {
     }
 
     @Test
-    void anArrivalIsRolledBackOnceNoEarlierNodeCanRepeatIt() {
+    void anAbandonedArrivalIsRolledBack() {
         world.run(MailScenes.PACK, "account delete {account:$ada}");
         dieAt("AccountLog.append", "account unpack {file:$file}");
-        world.peers =
-                List.of(
-                        new Peers.Node(
-                                "old", Optional.of(new Version("0.5.0", "387512e2")), false));
-        world.clock.advance(Duration.ofHours(1));
-        DirectorySlice.ALL.forEach(world.accounts().intents()::finishAbandoned);
         String refusal =
                 String.valueOf(
                         assertThrows(MailException.class, () -> unfinished("$ada")).getMessage());
         assertTrue(refusal.contains("unfinished: arrival"), refusal);
 
-        assertEquals(
-                MailError.CANNOT,
-                assertThrows(MailException.class, () -> world.run("account unpack {file:$file}"))
-                        .error());
-
-        world.peers = List.of();
-        world.pass(Duration.ofMinutes(1));
+        world.pass(Duration.ofHours(1));
 
         assertEquals("0", accounts().get("ADA remains"));
     }

@@ -11,7 +11,6 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.contents.Upload;
 import io.culver.mailbox.grpc.RunningService;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StandbyWork;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.encryption.EncryptedStores;
@@ -116,7 +115,6 @@ final class World implements AutoCloseable {
     /** The lines of their file. */
     final List<String> masterKeys = new CopyOnWriteArrayList<>(List.of(EncryptedStores.key(1)));
 
-    volatile List<Peers.Node> peers = List.of();
     volatile boolean isPrepared;
 
     /** Before the second node's ports. */
