@@ -56,11 +56,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** One run of a mailbox node, with the real owners, use cases and services on simulated threads. */
@@ -258,7 +260,8 @@ final class SimulatedMailboxNode implements AutoCloseable {
                 AccountId account,
                 List<SearchCriteria> criteria,
                 ModSeq minSeq,
-                Duration patience) {
+                Duration patience,
+                Supplier<Optional<TextSearch.Answer>> scan) {
             throw new MailException(MailError.UNAVAILABLE, "No search service");
         }
 

@@ -128,7 +128,8 @@ final class CutNode implements AutoCloseable {
                 AccountId account,
                 List<SearchCriteria> criteria,
                 ModSeq minSeq,
-                Duration patience) {
+                Duration patience,
+                Supplier<Optional<TextSearch.Answer>> scan) {
             return new TextSearch.Answer(List.of(), minSeq);
         }
 

@@ -96,12 +96,6 @@ public final class SearchServiceClient implements TextSearch {
 
     @Override
     public Answer query(
-            AccountId account, List<SearchCriteria> criteria, ModSeq minSeq, Duration patience) {
-        return query(account, criteria, minSeq, patience, Optional::empty);
-    }
-
-    @Override
-    public Answer query(
             AccountId account,
             List<SearchCriteria> criteria,
             ModSeq minSeq,

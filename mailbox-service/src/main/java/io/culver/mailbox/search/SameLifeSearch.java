@@ -19,11 +19,6 @@ import java.util.function.Supplier;
  * the log only when it is asked for a later change. ADR 0067
  */
 record SameLifeSearch(TextSearch index, AccountOwners owners) implements TextSearch {
-    @Override
-    public Answer query(
-            AccountId account, List<SearchCriteria> criteria, ModSeq minSeq, Duration patience) {
-        return query(account, criteria, minSeq, patience, Optional::empty);
-    }
 
     @Override
     public Answer query(

@@ -19,22 +19,22 @@ public interface TextSearch {
      * @param patience how long the index may take to reach {@code minSeq} before it answers with
      *     its current state; zero: as long as the call may take
      */
-    Answer query(
-            AccountId account, List<SearchCriteria> criteria, ModSeq minSeq, Duration patience);
+    default Answer query(
+            AccountId account, List<SearchCriteria> criteria, ModSeq minSeq, Duration patience) {
+        return query(account, criteria, minSeq, patience, Optional::empty);
+    }
 
     /**
      * The same. If the service is late, the answer may come from another source.
      *
      * @param scan answers without the service; empty if it cannot. Runs on the calling thread.
      */
-    default Answer query(
+    Answer query(
             AccountId account,
             List<SearchCriteria> criteria,
             ModSeq minSeq,
             Duration patience,
-            Supplier<Optional<Answer>> scan) {
-        return query(account, criteria, minSeq, patience);
-    }
+            Supplier<Optional<Answer>> scan);
 
     /** A search that finds nothing, and waits for the index as any other. */
     SearchCriteria NOTHING = new SearchCriteria.Header("Message-ID", "<moving@culver.invalid>");

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
@@ -42,7 +43,11 @@ public final class SubjectSearch implements TextSearch {
 
     @Override
     public synchronized Answer query(
-            AccountId account, List<SearchCriteria> criteria, ModSeq minSeq, Duration patience) {
+            AccountId account,
+            List<SearchCriteria> criteria,
+            ModSeq minSeq,
+            Duration patience,
+            Supplier<Optional<TextSearch.Answer>> scan) {
         if (isDown) {
             throw new MailException(MailError.UNAVAILABLE, "search service does not answer");
         }

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -49,7 +50,11 @@ class DatabaseTest {
     @Test
     void deletedMailFreesTheDisk(@TempDir Path directory) {
         var config =
-                new EmbeddedConfig(directory, DataSize.ofMebibytes(8), DataSize.ofMebibytes(2));
+                new EmbeddedConfig(
+                        directory,
+                        DataSize.ofMebibytes(8),
+                        DataSize.ofMebibytes(2),
+                        Duration.ofDays(7));
         var random = new SplittableRandom(1);
         byte[] octets = new byte[16 * 1024];
         try (Store store = EmbeddedStore.open(config)) {

@@ -15,15 +15,13 @@ import java.time.Duration;
  */
 public record EmbeddedConfig(
         Path directory, DataSize blockCache, DataSize writeBuffers, Duration scrubInterval) {
-    /** A store that is scrubbed each week. */
-    public EmbeddedConfig(Path directory, DataSize blockCache, DataSize writeBuffers) {
-        this(directory, blockCache, writeBuffers, Duration.ofDays(7));
-    }
 
+    /** A store that is scrubbed each week. */
     public static EmbeddedConfig in(Path directory) {
         // A small heap stands for a small machine.
         long buffers =
                 Math.clamp(HeapShare.OF_THIS_PROCESS.heap().octets() / 8, 16L << 20, 64L << 20);
-        return new EmbeddedConfig(directory, DataSize.ofMebibytes(64), new DataSize(buffers));
+        return new EmbeddedConfig(
+                directory, DataSize.ofMebibytes(64), new DataSize(buffers), Duration.ofDays(7));
     }
 }

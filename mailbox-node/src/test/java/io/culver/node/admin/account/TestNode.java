@@ -57,6 +57,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 
@@ -137,7 +138,8 @@ public final class TestNode implements AutoCloseable {
                 AccountId account,
                 List<SearchCriteria> criteria,
                 ModSeq minSeq,
-                Duration patience) {
+                Duration patience,
+                Supplier<Optional<TextSearch.Answer>> scan) {
             throw new MailException(MailError.UNAVAILABLE, "No search service");
         }
 

@@ -93,6 +93,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -467,7 +468,8 @@ final class SimulatedSite implements AutoCloseable {
                 AccountId account,
                 List<SearchCriteria> criteria,
                 ModSeq minSeq,
-                Duration patience) {
+                Duration patience,
+                Supplier<Optional<TextSearch.Answer>> scan) {
             throw new UnsupportedOperationException();
         }
 

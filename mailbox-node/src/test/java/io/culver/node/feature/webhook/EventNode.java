@@ -77,6 +77,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A mailbox node with the operations for events. It may call addresses on loopback. */
@@ -148,7 +149,8 @@ final class EventNode implements AutoCloseable {
                 AccountId account,
                 List<SearchCriteria> criteria,
                 ModSeq minSeq,
-                Duration patience) {
+                Duration patience,
+                Supplier<Optional<TextSearch.Answer>> scan) {
             throw new AssertionError("nothing is searched");
         }
 

@@ -24,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,7 +114,7 @@ class StoreFormatsTest {
 
     private Store open() {
         var memory = DataSize.ofMebibytes(8);
-        return EmbeddedStore.open(new EmbeddedConfig(directory, memory, memory));
+        return EmbeddedStore.open(new EmbeddedConfig(directory, memory, memory, Duration.ZERO));
     }
 
     /** Adds one message by itself, and the others together. */
