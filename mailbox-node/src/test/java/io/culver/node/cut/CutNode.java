@@ -97,7 +97,7 @@ final class CutNode implements AutoCloseable {
     private Optional<Channel> forFrontEnds = Optional.empty();
 
     /** Other nodes exist. */
-    private record Others(boolean skipsEmpty) implements Peers {
+    private record Others(World world, boolean skipsEmpty) implements Peers {
         @Override
         public boolean belongsElsewhere(AccountId account) {
             return false;
@@ -169,7 +169,7 @@ final class CutNode implements AutoCloseable {
         var meters = new SimpleMeterRegistry();
         var environment =
                 new NodeEnvironment(
-                        new Others(false),
+                        new Others(world, false),
                         new NodeThreads(this::counted, this::realTime),
                         new Workload(2, meters),
                         world.clock,
@@ -306,7 +306,7 @@ final class CutNode implements AutoCloseable {
                         throw new CancellationException();
                     }
                 };
-        new Rounds(Runnable::run, new Others(true), pause, core.node().meters())
+        new Rounds(Runnable::run, new Others(world, true), pause, core.node().meters())
                 .run(Round.every(round.period(), round.name(), once));
     }
 
