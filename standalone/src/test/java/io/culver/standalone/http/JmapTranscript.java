@@ -64,9 +64,9 @@ final class JmapTranscript {
     }
 
     private boolean matches(JsonNode expected, JsonNode actual) {
-        Matcher variable = VARIABLE.matcher(expected.asString());
+        Matcher variable = VARIABLE.matcher(expected.asString(""));
         if (variable.matches()) {
-            variables.put(variable.group(1), actual.asString());
+            variables.put(variable.group(1), actual.asString(""));
             return actual.isString();
         }
         if (expected.isEmpty()) {
