@@ -237,7 +237,7 @@ class DomainsTest {
                             "store embedded: responds",
                             "tasks: 0 running, 0 waiting",
                             "version of this node: " + Version.OWN,
-                            "chunk format: new");
+                            "upgrade: finalized");
             Eventually.eventually(() -> run("cluster status").equals(expected));
         }
     }
