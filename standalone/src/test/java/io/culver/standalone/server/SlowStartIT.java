@@ -34,16 +34,15 @@ class SlowStartIT {
     private static final int BEFORE_LENGTH = 5;
 
     /**
-     * A check, a statement that is prepared, the chunk format, and the node's first read. Each is
-     * lost once.
+     * A check, a statement that is prepared, and two reads of the store's marks. Each is lost once.
      */
     private final Queue<String> toLose =
             new ConcurrentLinkedQueue<>(
                     List.of(
                             "SELECT replication FROM",
                             "FROM account_log",
-                            "SELECT done FROM schema_version",
-                            "SELECT done FROM schema_version"));
+                            "SELECT runner FROM schema_version",
+                            "SELECT runner FROM schema_version"));
 
     @Test
     void waitsInEachPhase(@TempDir Path data) throws IOException {
