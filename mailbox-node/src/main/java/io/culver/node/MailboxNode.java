@@ -14,6 +14,7 @@ import io.culver.node.admin.account.SettingsTopic;
 import io.culver.node.admin.attention.AttentionTopic;
 import io.culver.node.admin.cluster.ClusterTopic;
 import io.culver.node.admin.cluster.HealthCheck;
+import io.culver.node.admin.cluster.Upgrade;
 import io.culver.node.admin.dialogue.DialogueTopic;
 import io.culver.node.admin.direct.DirectTopic;
 import io.culver.node.admin.domain.DomainTopic;
@@ -334,7 +335,8 @@ public final class MailboxNode implements AutoCloseable {
                 settings.outside(),
                 settings.sieve(),
                 walks.accounts(),
-                history.trail());
+                history.trail(),
+                Upgrade::requireRecentDestination);
     }
 
     private EvidenceTopic newEvidenceTopic() {

@@ -2,7 +2,7 @@ package io.culver.standalone.command;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.node.feature.transfer.Destinations;
+import io.culver.node.admin.cluster.Upgrade;
 import io.culver.node.feature.transfer.MoveAccounts;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.AdministrationFiles;
@@ -77,7 +77,7 @@ final class MoveAccountCommand implements Callable<Integer> {
                 return 0;
             }
             try (AdministrationClient other = AdministrationClient.open(target)) {
-                Destinations.requireRecent(other.channel());
+                Upgrade.requireRecentDestination(other.channel());
                 for (String name : accounts.names(client)) {
                     var progress = new MoveProgress(name, spec.commandLine().getErr());
                     new AccountMoves(client)

@@ -1,6 +1,6 @@
 package io.culver.standalone.command;
 
-import io.culver.node.feature.transfer.Destinations;
+import io.culver.node.admin.cluster.Upgrade;
 import io.culver.node.feature.transfer.UnpackAccount;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.transfer.grpc.AccountMoves;
@@ -51,7 +51,7 @@ final class UnpackAccountCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         try (AdministrationClient client = RunningService.connect(spec);
                 var source = RereadableFile.of(file)) {
-            Destinations.requireRecent(client.channel());
+            Upgrade.requireRecentDestination(client.channel());
             new AccountMoves(client)
                     .unpack(source, file.toString(), arrival.terms(), progress)
                     .forEach(it -> TerminalText.println(out, "dropped: " + it));

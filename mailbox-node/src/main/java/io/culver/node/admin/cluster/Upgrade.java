@@ -7,8 +7,10 @@ import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.model.Version;
 import io.culver.node.frame.api.Surroundings;
+import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.proto.routing.Nodes;
 import io.culver.storage.StoreMarks;
+import io.grpc.Channel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,23 @@ public record Upgrade(StoreMarks marks, Peers peers, Surroundings process, Other
 
         /** Waits a few seconds for the other site's next report. */
         void awaitReport();
+    }
+
+    /**
+     * Fails with {@code CANNOT} if a service that is to get accounts is older than {@link
+     * Release#OLDEST_NEIGHBOUR}. It would store the chunks of an account without looking at them,
+     * and could not read them afterwards.
+     *
+     * @param service has the operator's token
+     */
+    public static void requireRecentDestination(Channel service) {
+        Optional<Version> version = new OperationsClient(service).run(new ShowCluster()).version();
+        if (version.map(Release::of).orElse(Release.V0_1).isBefore(Release.OLDEST_NEIGHBOUR)) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "the destination must run %s or later: upgrade it"
+                            .formatted(Release.OLDEST_NEIGHBOUR));
+        }
     }
 
     /** Returns false if the upgrade was finalized before. */

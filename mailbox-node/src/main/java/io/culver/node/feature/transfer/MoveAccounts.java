@@ -128,7 +128,7 @@ public record MoveAccounts(
                     (name, out) -> {
                         try {
                             if (!isRecent.get()) {
-                                Destinations.requireRecent(other.channel());
+                                on.topic().requireRecent().accept(other.channel());
                                 isRecent.set(true);
                             }
                             moves.moveTo(other, name, terms, it -> out.accept(News.counted(it)))

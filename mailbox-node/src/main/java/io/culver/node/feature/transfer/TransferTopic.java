@@ -36,17 +36,23 @@ import io.culver.sieve.SieveLanguage;
 import io.culver.storage.catalogue.Catalogue;
 import io.culver.transfer.migration.SourceFiles;
 import io.grpc.BindableService;
+import io.grpc.Channel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Imports, exports and moves. */
+/**
+ * Imports, exports and moves.
+ *
+ * @param requireRecent fails for a destination that is too old
+ */
 public record TransferTopic(
         StoredFiles files,
         StoredSources sources,
@@ -60,6 +66,7 @@ public record TransferTopic(
         AccountOwners owners,
         AccountLog logs,
         StoreCopy copy,
+        Consumer<Channel> requireRecent,
         List<BindableService> operatorServices)
         implements Topic {
     private static final Logger log = LoggerFactory.getLogger(TransferTopic.class);
@@ -83,7 +90,8 @@ public record TransferTopic(
             OutsideAddresses outside,
             SieveLanguage language,
             AllAccounts all,
-            AccessTrail trail) {
+            AccessTrail trail,
+            Consumer<Channel> requireRecent) {
         Scratch.clear(process);
         AccountStore store = core.accounts().store();
         return new TransferTopic(
@@ -104,6 +112,7 @@ public record TransferTopic(
                 core.mail().owners(),
                 core.mail().store().accountLog(),
                 core.copy(),
+                requireRecent,
                 services(core, catalogue, trail));
     }
 
