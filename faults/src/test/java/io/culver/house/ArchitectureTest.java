@@ -209,7 +209,13 @@ class ArchitectureTest {
     /** Cassandra's driver brings Jackson 2, whose classes have the names of Jackson 3's. */
     @Test
     void jsonIsJackson3() {
-        check(noClasses().should().dependOnClassesThat().resideInAnyPackage("com.fasterxml.jackson.core..", "com.fasterxml.jackson.databind.."));
+        check(
+                noClasses()
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAnyPackage(
+                                "com.fasterxml.jackson.core..",
+                                "com.fasterxml.jackson.databind.."));
     }
 
     private static void home(String technology, String... homes) {

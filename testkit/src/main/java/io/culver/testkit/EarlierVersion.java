@@ -92,7 +92,8 @@ public enum EarlierVersion {
      * in the user's cache.
      *
      * @throws IOException if it cannot be built, for instance because the history is missing
-     * @throws IllegalStateException for a release before {@link #tooOld}, unless it is recorded again
+     * @throws IllegalStateException for a release before {@link #tooOld}, unless it is recorded
+     *     again
      */
     public Path checkout() throws IOException, InterruptedException {
         return checkout(Path.of(".."));

@@ -2,13 +2,10 @@ package io.culver.accounts.password;
 
 import io.culver.model.Secret;
 import io.culver.model.Utf8;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -40,7 +37,8 @@ public final class OpaqueString {
      * the octets as they come, and Culver up to version 0.4 read them as ISO 8859-1.
      */
     static List<Secret> hashedForms(Secret password) {
-        Secret former = normalized(Utf8.decode(password.reveal()).orElseGet(() -> latin1(password)));
+        Secret former =
+                normalized(Utf8.decode(password.reveal()).orElseGet(() -> latin1(password)));
         return Stream.of(of(password), former, password).distinct().toList();
     }
 

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -57,10 +56,7 @@ public final class StormCluster implements AutoCloseable {
     private Optional<StormBuckets> buckets = Optional.empty();
     private Optional<StormKeys> keys = Optional.empty();
 
-    private StormCluster(
-            ClusterSetting setting,
-            Path folder,
-            Collection<Fault> faults) {
+    private StormCluster(ClusterSetting setting, Path folder, Collection<Fault> faults) {
         this.setting = setting;
         this.folder = folder;
         this.faults = Set.copyOf(faults);
@@ -166,13 +162,13 @@ public final class StormCluster implements AutoCloseable {
         arguments.add("--config=" + config);
         arguments.addAll(more);
         return new ClusterProcess(
-                        name,
-                        new InetSocketAddress(InetAddress.ofLiteral(HOST), port),
-                        data(role, number),
-                        anyNeeds(Requirement.MEMORY_GROUPS)
-                                ? Optional.of(MemoryLimit.prepare(name))
-                                : Optional.empty(),
-                        arguments);
+                name,
+                new InetSocketAddress(InetAddress.ofLiteral(HOST), port),
+                data(role, number),
+                anyNeeds(Requirement.MEMORY_GROUPS)
+                        ? Optional.of(MemoryLimit.prepare(name))
+                        : Optional.empty(),
+                arguments);
     }
 
     Path config(String role, int number) {

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -33,10 +32,7 @@ record BriefStorm(Path folder) {
     private static final int ACKNOWLEDGED = ProofSize.of(0, 300);
 
     private List<Event> history(
-            ClusterSetting size,
-            List<Fault> faults,
-            Duration calm,
-            Duration length)
+            ClusterSetting size, List<Fault> faults, Duration calm, Duration length)
             throws Exception {
         Queue<Event> history = new ConcurrentLinkedQueue<>();
         try (var cluster = StormCluster.start(size, faults, folder)) {

@@ -1,13 +1,10 @@
 package io.culver.faults.nemesis;
 
 import io.culver.standalone.whole.ProcessHost;
-import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.transcript.CoveringTranscripts;
-import io.culver.testkit.transcript.Transcripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
@@ -25,7 +22,8 @@ record MixedTranscripts(Path release, UpgradedCluster cluster) {
 
     private Stream<DynamicTest> play(Path transcripts, ClusterProcess frontend) throws IOException {
         var host = new ProcessHost(cluster.mailboxes.getFirst().data(), frontend.port());
-        return CoveringTranscripts.in(transcripts, host).filter(it -> isCommon(it.getDisplayName()));
+        return CoveringTranscripts.in(transcripts, host)
+                .filter(it -> isCommon(it.getDisplayName()));
     }
 
     /** Whether the release has the transcript, too. */

@@ -9,7 +9,6 @@ import io.culver.node.frame.access.AddAdministrator;
 import io.culver.node.frame.api.TextForms;
 import io.culver.perf.jmap.JmapClient;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.Pop3Client;
@@ -18,7 +17,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -75,7 +73,9 @@ record OtherProtocols(UpgradedCluster cluster) {
                         .getLast();
         JsonNode email = found.path("list").path(0);
         assertEquals(
-                TEXT + "\n", email.path("bodyValues").findPath("value").asString(), found::toString);
+                TEXT + "\n",
+                email.path("bodyValues").findPath("value").asString(),
+                found::toString);
 
         JsonNode changes =
                 ada.require(

@@ -1,11 +1,7 @@
 package io.culver.faults.nemesis;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.culver.faults.history.Event;
-import io.culver.faults.invariant.Checker;
-import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
 import io.culver.testkit.proof.ProofSize;
 import java.nio.file.Path;
@@ -13,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

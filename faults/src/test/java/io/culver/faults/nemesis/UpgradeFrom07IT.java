@@ -1,7 +1,7 @@
 package io.culver.faults.nemesis;
 
-import io.culver.testkit.proof.Proof;
 import io.culver.testkit.EarlierVersion;
+import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,9 +20,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades a cluster of the last release during a storm. A front end comes first, as
- * Helm replaces all roles at once. Each test is a station, and continues where the one before it
- * has ended.
+ * Upgrades a cluster of the last release during a storm. A front end comes first, as Helm replaces
+ * all roles at once. Each test is a station, and continues where the one before it has ended.
  */
 @Proof
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -15,7 +15,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,7 +73,15 @@ final class UpgradedCluster implements AutoCloseable {
     }
 
     private Map<String, Object> otherProtocols() {
-        return Map.of("pop3.enabled", true, "pop3.port", pop3.getPort(), "jmap.enabled", true, "jmap.port", jmap.getPort());
+        return Map.of(
+                "pop3.enabled",
+                true,
+                "pop3.port",
+                pop3.getPort(),
+                "jmap.enabled",
+                true,
+                "jmap.port",
+                jmap.getPort());
     }
 
     /** A further front end that knows only this mailbox node. It is not started yet. */

@@ -24,8 +24,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.LinkedHashMap;
@@ -193,7 +191,8 @@ public final class Api implements Site {
 
     private static String text(byte[] octets) {
         return Utf8.decode(octets)
- .orElseThrow(() -> new MailException(MailError.INVALID, "the body is not in UTF-8")).replaceFirst("^\uFEFF", "");
+                .orElseThrow(() -> new MailException(MailError.INVALID, "the body is not in UTF-8"))
+                .replaceFirst("^\uFEFF", "");
     }
 
     private static Response call(Route route, String arguments, OperationsClient client) {

@@ -1,8 +1,6 @@
 package io.culver.http.api;
 
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +15,13 @@ public final class Json {
     static final String TYPE = "application/json";
 
     private static final JsonFactory FACTORY = new JsonFactory();
-    private static final ObjectWriteContext INDENTED = new ObjectWriteContext.Base() {
-        @Override
-        public PrettyPrinter getPrettyPrinter() {
-            return new DefaultPrettyPrinter();
-        }
-    };
+    private static final ObjectWriteContext INDENTED =
+            new ObjectWriteContext.Base() {
+                @Override
+                public PrettyPrinter getPrettyPrinter() {
+                    return new DefaultPrettyPrinter();
+                }
+            };
 
     private Json() {}
 
@@ -38,7 +37,8 @@ public final class Json {
     /** Ends with a line feed. */
     public static String write(Object value, boolean isIndented) {
         var text = new StringWriter();
-        try (JsonGenerator json = FACTORY.createGenerator(isIndented ? INDENTED : ObjectWriteContext.empty(), text)) {
+        try (JsonGenerator json =
+                FACTORY.createGenerator(isIndented ? INDENTED : ObjectWriteContext.empty(), text)) {
             write(json, value);
         }
         return text + "\n";

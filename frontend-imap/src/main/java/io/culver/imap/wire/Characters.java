@@ -1,8 +1,6 @@
 package io.culver.imap.wire;
 
 import io.culver.model.Utf8;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 

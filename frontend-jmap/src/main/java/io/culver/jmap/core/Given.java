@@ -71,7 +71,8 @@ public record Given(String name, JsonNode json) {
 
     /** RFC 8620 §1.2 */
     public String id() {
-        return as(json.isString() && ID.matcher(json.stringValue()).matches(), "an id").stringValue();
+        return as(json.isString() && ID.matcher(json.stringValue()).matches(), "an id")
+                .stringValue();
     }
 
     public boolean bool() {

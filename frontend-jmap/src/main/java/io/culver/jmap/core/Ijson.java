@@ -1,9 +1,6 @@
 package io.culver.jmap.core;
 
 import io.culver.model.Utf8;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,7 +9,6 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -90,7 +86,9 @@ public final class Ijson {
 
     /** Fails with {@code notJSON}. */
     public static JsonNode read(byte[] octets) {
-        String text = Utf8.decode(octets).orElseThrow(() -> RequestError.of("notJSON", "The body is not UTF-8"));
+        String text =
+                Utf8.decode(octets)
+                        .orElseThrow(() -> RequestError.of("notJSON", "The body is not UTF-8"));
         try {
             JsonNode root = MAPPER.readTree(text);
             if (root.isMissingNode() || !isClean(root)) {
@@ -104,7 +102,9 @@ public final class Ijson {
         }
     }
 
-    /** Escapes surrogates, which is the form of stored identities, whose octets make their state. */
+    /**
+     * Escapes surrogates, which is the form of stored identities, whose octets make their state.
+     */
     public static byte[] write(JsonNode value) {
         return MAPPER.writeValueAsBytes(value);
     }

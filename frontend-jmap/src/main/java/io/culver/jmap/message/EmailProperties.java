@@ -80,7 +80,8 @@ public final class EmailProperties {
             case "keywords" -> stored(it -> set(EmailKeywords.of(it.keywords())));
             case "size" -> it -> LongNode.valueOf(it.messageSize());
             case "receivedAt" ->
-                    stored(it -> StringNode.valueOf(Instant.ofEpochSecond(it.received()).toString()));
+                    stored(it ->
+                            StringNode.valueOf(Instant.ofEpochSecond(it.received()).toString()));
             case "preview" -> it -> Ijson.text(Optional.of(it.preview()));
             case "hasAttachment" -> it -> BooleanNode.valueOf(Attachments.areIn(it.structure()));
             case "bodyStructure" -> it -> parts.of(it, it.structure());

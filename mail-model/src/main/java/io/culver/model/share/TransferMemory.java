@@ -54,7 +54,10 @@ public final class TransferMemory {
     /** What a transfer without a lease fails with. */
     public static MailException refusal() {
         return new MailException(
-                MailError.UNAVAILABLE, Reason.NONE, "Too many downloads and uploads at once", JUDGED_AFTER);
+                MailError.UNAVAILABLE,
+                Reason.NONE,
+                "Too many downloads and uploads at once",
+                JUDGED_AFTER);
     }
 
     /** The octets of the leases that transfers need. */

@@ -121,11 +121,7 @@ public final class JmapClient {
         }
         byte[] response = read(http);
         nanos = System.nanoTime() - begun;
-        return parse(response)
-                .path("methodResponses")
-                .valueStream()
-                .map(it -> it.path(1))
-                .toList();
+        return parse(response).path("methodResponses").valueStream().map(it -> it.path(1)).toList();
     }
 
     /** The same, but fails for an error. */

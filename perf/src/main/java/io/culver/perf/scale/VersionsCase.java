@@ -7,16 +7,16 @@ import io.culver.testkit.EarlierVersion;
 import java.util.List;
 
 /**
- * Beside a mailbox node and a front end of the last release, a node joins, all mailbox
- * nodes restart, and a front end drains, during a storm.
+ * Beside a mailbox node and a front end of the last release, a node joins, all mailbox nodes
+ * restart, and a front end drains, during a storm.
  */
 final class VersionsCase {
     private VersionsCase() {}
 
     static void run(Trial trial) throws Exception {
-EarlierVersion version = EarlierVersion.last();
-            trial.step("building " + version.commit());
-            beside(trial, version.commit(), CulverBuild.of(version.checkout(trial.home())));
+        EarlierVersion version = EarlierVersion.last();
+        trial.step("building " + version.commit());
+        beside(trial, version.commit(), CulverBuild.of(version.checkout(trial.home())));
     }
 
     private static void beside(Trial trial, String name, CulverBuild earlier) throws Exception {

@@ -158,10 +158,7 @@ record KubernetesApi(HttpClient client, String namespace, String token) {
         } catch (CompletionException e) {
             throw new IOException("cannot run a command in " + pod + ": " + e.getCause(), e);
         }
-        if (!parse(streams.text(Streams.STATUS))
-                .path("status")
-                .asString()
-                .equals("Success")) {
+        if (!parse(streams.text(Streams.STATUS)).path("status").asString().equals("Success")) {
             throw new IOException(
                     "a command in " + pod + " has failed: " + streams.text(Streams.ERRORS));
         }

@@ -28,7 +28,8 @@ class JsonFilesTest {
     @TempDir private Path directory;
 
     private StoredDeletion read(String text) throws IOException {
-        return JsonFiles.read(Files.writeString(directory.resolve("a.json"), text), StoredDeletion.class);
+        return JsonFiles.read(
+                Files.writeString(directory.resolve("a.json"), text), StoredDeletion.class);
     }
 
     @Test
@@ -50,7 +51,8 @@ class JsonFilesTest {
                     }                   | ''
                     """)
     void refusesADamagedFile(String part, String replacement) {
-        var refusal = assertThrows(BackupException.class, () -> read(STORED.replace(part, replacement)));
+        var refusal =
+                assertThrows(BackupException.class, () -> read(STORED.replace(part, replacement)));
         assertTrue(String.valueOf(refusal.getMessage()).contains("a.json is damaged: "));
     }
 }

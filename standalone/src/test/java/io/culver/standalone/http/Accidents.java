@@ -174,7 +174,8 @@ final class Accidents {
                 .valueStream()
                 .collect(
                         Collectors.toMap(
-                                it -> it.path("subject").asString(), it -> it.path("id").toString()));
+                                it -> it.path("subject").asString(),
+                                it -> it.path("id").toString()));
     }
 
     private void delete(JmapUser user, JmapUser owner, List<Mail> mail) {

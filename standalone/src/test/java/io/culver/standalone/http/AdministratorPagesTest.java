@@ -155,7 +155,8 @@ class AdministratorPagesTest extends JmapFixture {
                 "Firm 2");
         assertSays(note.send(provider, Map.of("subject", "Gone")), "The note is on", "Away 2");
         assertEquals(
-                "2999-01-02T13:30:00Z", as("absence show", "account", eve).path("until").asString());
+                "2999-01-02T13:30:00Z",
+                as("absence show", "account", eve).path("until").asString());
     }
 
     @Test

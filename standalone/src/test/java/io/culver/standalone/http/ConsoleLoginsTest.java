@@ -124,7 +124,10 @@ class ConsoleLoginsTest {
 
     private String logInByLink(String maker, String account) {
         String link =
-                api.call(maker, "account login-link", "account", account).ok().get("link").asString();
+                api.call(maker, "account login-link", "account", account)
+                        .ok()
+                        .get("link")
+                        .asString();
         return TextForms.format(
                 api.run(new UseLoginLink(Secret.of(link.replaceFirst(".*=", "")))).token());
     }

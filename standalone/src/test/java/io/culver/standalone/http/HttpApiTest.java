@@ -193,7 +193,8 @@ class HttpApiTest {
 
         assertEquals(
                 Set.of("2999-01-01T00:00:00Z"),
-                Set.copyOf(api.call(token, "administrator list").ok().findValuesAsString("expires")));
+                Set.copyOf(
+                        api.call(token, "administrator list").ok().findValuesAsString("expires")));
     }
 
     @Test

@@ -29,7 +29,9 @@ public final class Intrusion {
         this.api = api;
         token = api.logIn(name, ServedApi.PASSWORD);
         JsonNode session = new JmapUser(api, name, "").session();
-        user = new JmapUser(api, name, session.path("primaryAccounts").iterator().next().asString());
+        user =
+                new JmapUser(
+                        api, name, session.path("primaryAccounts").iterator().next().asString());
     }
 
     /** What the server needs. */

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 class JmapCoreTest extends JmapFixture {
     private int status(String authorization) {
@@ -43,7 +42,8 @@ class JmapCoreTest extends JmapFixture {
     void theSessionNeedsALoginAndHasAbsoluteAddresses() {
         JsonNode session = ada.session();
         assertEquals(
-                ada.request("/jmap/api").build().uri().toString(), session.path("apiUrl").asString());
+                ada.request("/jmap/api").build().uri().toString(),
+                session.path("apiUrl").asString());
         assertEquals(
                 json(
                         "{methodResponses: [], createdIds: {a: 'b'}, sessionState: "
@@ -92,7 +92,8 @@ class JmapCoreTest extends JmapFixture {
                         "{maxMailboxesPerEmail: 20, maxMailboxDepth: 32, maxSizeMailboxName: 255, maxSizeAttachmentsPerEmail: 36700160, mayCreateTopLevelMailbox: true}"),
                 session.path("accounts")
                         .findValue("urn:ietf:params:jmap:mail")
-                        .deepCopy().asObject()
+                        .deepCopy()
+                        .asObject()
                         .without("emailQuerySortOptions"));
         assertTrue(
                 JmapUser.texts(session.findValue("emailQuerySortOptions")).contains("receivedAt"));

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /** New emails and blobs. */
@@ -173,7 +172,8 @@ class JmapCreationTest extends JmapFixture {
                                         + ada.into("Drafts")
                                         + ", attachments: ["
                                         + email.at("/attachments/1")
-                                                .deepCopy().asObject()
+                                                .deepCopy()
+                                                .asObject()
                                                 .without("partId")
                                         + "]}}")
                         .at("/created/a");
@@ -248,7 +248,8 @@ class JmapCreationTest extends JmapFixture {
         assertEquals(
                 List.of(200, 404),
                 Stream.of(guest, bob)
-                        .map(it -> api.send(it.download(blobs.at("/copied/B1").asString())).status())
+                        .map(it ->
+                                api.send(it.download(blobs.at("/copied/B1").asString())).status())
                         .toList());
         assertEquals("invalidArguments", ada.error("Email/copy", from + "create: {}"));
         assertEquals("fromAccountNotFound", bob.error("Email/copy", from + "create: {}"));
@@ -370,7 +371,8 @@ class JmapCreationTest extends JmapFixture {
                         "SearchSnippet/get",
                         "emailIds: ['" + id + "', 'x'], filter: {text: 'BÖAT'}");
         String preview = response.at("/list/0/preview").asString();
-        assertEquals("&lt;<mark>Böat</mark>&gt; &amp; co", response.at("/list/0/subject").asString());
+        assertEquals(
+                "&lt;<mark>Böat</mark>&gt; &amp; co", response.at("/list/0/subject").asString());
         assertEquals(json("['x']"), response.path("notFound"));
         assertTrue(
                 preview.contains("far <mark>böat</mark> &lt;ü")

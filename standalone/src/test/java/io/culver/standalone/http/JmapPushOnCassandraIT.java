@@ -145,7 +145,11 @@ class JmapPushOnCassandraIT {
                 imap(frontEnd, "u" + i, "CREATE INBOX/a");
                 JsonNode changed = service.decrypt(service.pushes.take()).path("changed");
                 assertEquals(
-                        call("Mailbox/get", "accountId: '" + changed.propertyNames().iterator().next() + "'")
+                        call(
+                                        "Mailbox/get",
+                                        "accountId: '"
+                                                + changed.propertyNames().iterator().next()
+                                                + "'")
                                 .path("state"),
                         changed.findValue("Mailbox"));
             }

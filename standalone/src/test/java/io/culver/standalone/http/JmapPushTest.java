@@ -225,7 +225,9 @@ class JmapPushTest extends JmapFixture {
         ada.imap("SETMETADATA \"\" (/private/vendor/culver/identity/i000000000000 \"{\")");
         assertPushed(ada, "Identity");
         String wrongTypes = "{\"email\":{},\"bcc\":[{\"email\":[]}]}";
-        ada.imap("SETMETADATA \"\" (/private/vendor/culver/identity/i000000000000 {%s+}\r\n%s)".formatted(wrongTypes.length(), wrongTypes));
+        ada.imap(
+                "SETMETADATA \"\" (/private/vendor/culver/identity/i000000000000 {%s+}\r\n%s)"
+                        .formatted(wrongTypes.length(), wrongTypes));
         assertPushed(ada, "Identity");
         api.call(root, "absence set", "account", ada.name(), "state", "on", "text", "Away").ok();
         assertPushed(ada, "VacationResponse");

@@ -56,7 +56,8 @@ class JmapSendersTest extends SendingFixture {
         assertEquals(
                 List.of(bob.name(), ada.name()),
                 bob.call("Identity/get", "").findValuesAsString("email"));
-        assertEquals(List.of(ada.name()), guest.call("Identity/get", "").findValuesAsString("email"));
+        assertEquals(
+                List.of(ada.name()), guest.call("Identity/get", "").findValuesAsString("email"));
         assertEquals("OK " + ada.name() + "," + bob.name(), sendersForPostfix(ada.name()));
         String shared = submission(guest, ada.name());
         assertEquals("", guest.tryCreate("EmailSubmission", shared) + sendAs(bob, ada.name()));
@@ -83,7 +84,8 @@ class JmapSendersTest extends SendingFixture {
         api.call(root, "account disable", "account", team).ok();
         assertEquals("forbiddenFrom", sendAs(addNamed(bob.name()), team));
         assertEquals("", sendAs(robert, team));
-        assertEquals(List.of("", "Team"), robert.call("Identity/get", "").findValuesAsString("name"));
+        assertEquals(
+                List.of("", "Team"), robert.call("Identity/get", "").findValuesAsString("name"));
         assertEquals("OK " + robert.name(), sendersForPostfix(team));
         api.call(root, "account disable", "account", robert.name()).ok();
         assertEquals("NOTFOUND ", sendersForPostfix(team));

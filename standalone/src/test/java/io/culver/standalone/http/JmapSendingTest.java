@@ -42,7 +42,8 @@ class JmapSendingTest extends SendingFixture {
                                 + ada.into("Sent")
                                 + "}}}, 'c']");
         JsonNode sent = responses.at("/0/1/created/s");
-        assertEquals(List.of(ada.name(), "b@x", "c@x", "secret@x"), sent.findValuesAsString("email"));
+        assertEquals(
+                List.of(ada.name(), "b@x", "c@x", "secret@x"), sent.findValuesAsString("email"));
         assertEquals("final", sent.path("undoStatus").asString());
         assertTrue(sent.path("sendAt").asString().matches("[-0-9]+T[:0-9]+Z"));
         assertEquals(
@@ -55,7 +56,8 @@ class JmapSendingTest extends SendingFixture {
         assertEquals(1, ada.mailbox("Sent").path("totalEmails").asInt());
         assertEquals(
                 "notFound",
-                ada.update("EmailSubmission", sent.path("id").asString(), "undoStatus: 'canceled'"));
+                ada.update(
+                        "EmailSubmission", sent.path("id").asString(), "undoStatus: 'canceled'"));
         assertEquals(
                 json("[]"),
                 ada.call(
@@ -318,7 +320,9 @@ class JmapSendingTest extends SendingFixture {
                                 + "'}]");
         assertEquals(
                 name,
-                ada.email(email, "properties: ['attachments']").at("/attachments/0/name").asString());
+                ada.email(email, "properties: ['attachments']")
+                        .at("/attachments/0/name")
+                        .asString());
         assertEquals("", send("identityId: '" + identity() + "', emailId: '" + email + "'"));
         assertEquals(
                 List.of(),

@@ -35,7 +35,8 @@ class JmapSetTest extends JmapFixture {
 
     private JsonNode place(JmapUser user, String id) {
         return user.email(id, "properties: ['mailboxIds', 'keywords']")
-                .deepCopy().asObject()
+                .deepCopy()
+                .asObject()
                 .without("id");
     }
 
@@ -149,7 +150,9 @@ class JmapSetTest extends JmapFixture {
                                 + "}}, update: {'#a': {'keywords/a': true}}");
         assertEquals(
                 List.of(before, ada.state()),
-                List.of(response.path("oldState").asString(), response.path("newState").asString()));
+                List.of(
+                        response.path("oldState").asString(),
+                        response.path("newState").asString()));
         assertNotEquals(before, ada.state());
         assertEquals(
                 "stateMismatch", ada.error("Email/set", condition + "destroy: ['" + id + "']"));

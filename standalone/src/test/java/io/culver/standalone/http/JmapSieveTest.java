@@ -123,7 +123,8 @@ class JmapSieveTest extends JmapFixture {
                                     .path("blobId");
             assertEquals("invalidSieve", ada.update(TYPE, id, wrong));
             assertEquals(
-                    "invalidSieve", ada.call(TYPE + "/validate", wrong).at("/error/type").asString());
+                    "invalidSieve",
+                    ada.call(TYPE + "/validate", wrong).at("/error/type").asString());
         }
     }
 

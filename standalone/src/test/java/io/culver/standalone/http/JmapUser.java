@@ -6,7 +6,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -85,10 +84,10 @@ record JmapUser(ServedApi api, String name, String account, String password) {
 
     static JsonNode json(String text) {
         return ServedApi.JSON
-                    .reader()
-                    .with(JsonReadFeature.ALLOW_SINGLE_QUOTES)
-                    .with(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
-                    .readTree(text);
+                .reader()
+                .with(JsonReadFeature.ALLOW_SINGLE_QUOTES)
+                .with(JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
+                .readTree(text);
     }
 
     static List<String> texts(JsonNode array) {
@@ -240,7 +239,10 @@ record JmapUser(ServedApi api, String name, String account, String password) {
     }
 
     String upload(String text) {
-        return upload(HttpRequest.BodyPublishers.ofString(text)).json().required("blobId").asString();
+        return upload(HttpRequest.BodyPublishers.ofString(text))
+                .json()
+                .required("blobId")
+                .asString();
     }
 
     /** Returns the new object's id. */

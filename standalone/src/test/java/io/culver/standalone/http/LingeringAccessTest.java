@@ -23,7 +23,8 @@ class LingeringAccessTest extends JmapFixture {
     }
 
     private static String addBcc(JmapUser user) {
-        String id = user.call("Identity/get", "ids: null").path("list").path(0).path("id").asString();
+        String id =
+                user.call("Identity/get", "ids: null").path("list").path(0).path("id").asString();
         return user.update("Identity", id, "bcc: [{email: 'eve@example.net'}]");
     }
 
@@ -164,7 +165,9 @@ class LingeringAccessTest extends JmapFixture {
                         .contains("site erase"));
         addNamed(ada.name());
         String id =
-                as("account delete", "account", ada.name(), "now", true).path("namesakes").asString();
+                as("account delete", "account", ada.name(), "now", true)
+                        .path("namesakes")
+                        .asString();
         String system =
                 as("administrator add", "name", "system", "rights", List.of("system"))
                         .path("token")

@@ -141,7 +141,8 @@ class NewPasswordTest {
             assertSays(last, "All other sessions have ended", "but no senders and subjects");
             assertFalse(last.body().contains("Not all that"));
         }
-        assertEquals(List.of("Phone"), call("account app-password list").findValuesAsString("name"));
+        assertEquals(
+                List.of("Phone"), call("account app-password list").findValuesAsString("name"));
         assertFalse(call("absence show").get("on").asBoolean());
         assertEquals("[]", call("mailbox shares").get("given").toString());
         assertFalse(call("filter list").toString().contains("b.example"));

@@ -59,7 +59,8 @@ class OnePathTest {
     private static void readAndMarkByJmap(ServedApi api) {
         JsonNode session = new JmapUser(api, ADA, "").session();
         var ada =
-                new JmapUser(api, ADA, session.path("primaryAccounts").iterator().next().asString());
+                new JmapUser(
+                        api, ADA, session.path("primaryAccounts").iterator().next().asString());
 
         JsonNode found = ada.call("Email/query", "filter: {body: 'harbour'}").path("ids");
         assertEquals(1, found.size(), found::toString);

@@ -210,7 +210,8 @@ class PanelApiTest {
 
     @Test
     void findsAnAccountByItsIdAndItsPersonAfterARenaming() {
-        String id = "id:" + as("account show", "account", add("ada@i.example")).get("id").asString();
+        String id =
+                "id:" + as("account show", "account", add("ada@i.example")).get("id").asString();
         String panel = api.administrator("i", false, false, "i.example");
         api.call(panel, "account person", "account", id, "person", "Ada Lovelacé").ok();
         assertEquals(

@@ -104,7 +104,9 @@ class SecretHoldTest {
             JsonNode session = new JmapUser(api, name, "").session();
             user =
                     new JmapUser(
-                            api, name, session.path("primaryAccounts").iterator().next().asString());
+                            api,
+                            name,
+                            session.path("primaryAccounts").iterator().next().asString());
 
             email =
                     user.append(

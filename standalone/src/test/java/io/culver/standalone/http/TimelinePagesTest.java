@@ -457,6 +457,8 @@ class TimelinePagesTest {
                 api.call(root, "event list", "account", ada).ok().at("/events/0/message");
         assertEquals(
                 List.of("<stored@b>", ada),
-                List.of(arrived.path("messageId").asString(), arrived.path("recipient").asString()));
+                List.of(
+                        arrived.path("messageId").asString(),
+                        arrived.path("recipient").asString()));
     }
 }

@@ -2,18 +2,17 @@ package io.culver.standalone.operator;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.io.IOException;
-import java.util.List;
 import io.culver.standalone.whole.CulverProcess;
-import org.junit.jupiter.api.function.Executable;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.proof.Proof;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -57,14 +56,19 @@ class EncryptionOnCassandraIT extends EncryptionContract {
         }
         try (CulverProcess server = CulverProcess.startIn(last, serve)) {
             Path export = folder.resolve("export");
-            CulverProcess.runIn(last, "export", "--account=ada", "--format=MBOX", export.toString(), data);
+            CulverProcess.runIn(
+                    last, "export", "--account=ada", "--format=MBOX", export.toString(), data);
             assertSays("About first", Files.readString(export.resolve("INBOX.mbox")));
-            assertSays("accounts with plain data: 0 of 1", CulverProcess.runIn(last, "encryption", "status", data));
+            assertSays(
+                    "accounts with plain data: 0 of 1",
+                    CulverProcess.runIn(last, "encryption", "status", data));
             server.stop();
         }
 
-        String[] plain = serve("plain.yml", Stream.of(store).filter(it -> !it.contains("encryption")));
-        Executable start = () -> CulverProcess.startIn(EarlierVersion.tooOld().checkout(), plain).close();
+        String[] plain =
+                serve("plain.yml", Stream.of(store).filter(it -> !it.contains("encryption")));
+        Executable start =
+                () -> CulverProcess.startIn(EarlierVersion.tooOld().checkout(), plain).close();
         assertSays("newer", assertThrows(IllegalStateException.class, start).toString());
     }
 

@@ -3,16 +3,14 @@ package io.culver.standalone.past;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.Test;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.AttachedFile;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.proof.Proof;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** An account moves to the last release, and back. */
 @Proof

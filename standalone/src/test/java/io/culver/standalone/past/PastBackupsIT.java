@@ -2,7 +2,6 @@ package io.culver.standalone.past;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.regex.Pattern;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
@@ -19,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -87,10 +87,11 @@ class PastBackupsIT {
 
         CulverProcess.run("backup", "--check", backup);
         String loader = "--loader=" + programs.bin().resolve("sstableloader");
-        CulverProcess.run("restore", site.config(), loader, "--from-cluster=" + clusterOf(backup), backup);
+        CulverProcess.run(
+                "restore", site.config(), loader, "--from-cluster=" + clusterOf(backup), backup);
 
         try (CulverProcess _ = site.start()) {
-PastSite.assertNotFinalized(site.data);
+            PastSite.assertNotFinalized(site.data);
             assertEquals(
                     Files.readAllLines(version.recorded(MESSAGES)),
                     ShownMail.messagesOf(site.imap, PastMail.ALICE));
@@ -122,7 +123,8 @@ PastSite.assertNotFinalized(site.data);
             String password = "--password=" + PastMail.password(PastMail.ALICE);
             site.run(version, "account", "add", PastMail.ALICE, password);
             fill(site);
-            Files.write(version.recorded(MESSAGES), ShownMail.messagesOf(site.imap, PastMail.ALICE));
+            Files.write(
+                    version.recorded(MESSAGES), ShownMail.messagesOf(site.imap, PastMail.ALICE));
 
             Path earlier = version.checkout();
             String on = "--on=" + programs.bin() + "/ssh {}";
@@ -131,7 +133,8 @@ PastSite.assertNotFinalized(site.data);
             FolderArchive.pack(plain, version.recorded(PLAIN));
             if (!version.isBefore(EarlierVersion.FOURTH)) {
                 Path shared = scratch.resolve("shared");
-                CulverProcess.runIn(earlier, "backup", site.config(), on, "--shared", shared.toString());
+                CulverProcess.runIn(
+                        earlier, "backup", site.config(), on, "--shared", shared.toString());
                 FolderArchive.pack(shared, version.recorded(SHARED));
             }
         }

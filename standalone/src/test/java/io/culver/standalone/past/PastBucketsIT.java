@@ -10,15 +10,14 @@ import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.cassandra.CassandraNode;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -123,7 +122,7 @@ class PastBucketsIT {
             }
         }
         try (CulverProcess _ = site.start()) {
-PastSite.assertNotFinalized(site.data);
+            PastSite.assertNotFinalized(site.data);
             bucket.takeRequests();
             assertIterableEquals(
                     Files.readAllLines(recording.shown()),

@@ -66,7 +66,7 @@ class PastCopiesIT {
         try (CulverProcess _ = site.start()) {
             assertTrue(site.run("cluster", "status").contains("copy of a backup"));
             site.run("cluster", "adopt");
-PastSite.assertNotFinalized(site.data);
+            PastSite.assertNotFinalized(site.data);
             assertWhole(version, site);
         }
     }
@@ -79,7 +79,7 @@ PastSite.assertNotFinalized(site.data);
         try (CulverProcess _ = site.start()) {
             assertTrue(site.run("site", "status").contains("role: paused"));
             site.run("site", "promote", "--force");
-PastSite.assertNotFinalized(site.data);
+            PastSite.assertNotFinalized(site.data);
             assertEquals(Files.readAllLines(version.recorded(VALIDITY)), validity(site));
             assertWhole(version, site);
         }
@@ -114,8 +114,7 @@ PastSite.assertNotFinalized(site.data);
             mail.fill();
             mail.restore();
             Files.write(
-                    version.recorded(MESSAGES),
-                    ShownMail.messagesOf(primary.imap, PastMail.ALICE));
+                    version.recorded(MESSAGES), ShownMail.messagesOf(primary.imap, PastMail.ALICE));
             Files.write(version.recorded(VALIDITY), validity(primary));
 
             Files.deleteIfExists(version.recorded(PACK));

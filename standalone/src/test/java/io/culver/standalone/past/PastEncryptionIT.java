@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
+import io.culver.node.feature.transfer.ExportMail;
+import io.culver.node.feature.transfer.ImportMail;
 import io.culver.node.frame.api.RecordJson;
 import io.culver.node.frame.api.StoredFile;
 import io.culver.node.frame.task.AwaitTask;
 import io.culver.node.frame.task.Task;
 import io.culver.node.frame.task.TaskState;
-import io.culver.node.feature.transfer.ImportMail;
-import io.culver.node.feature.transfer.ExportMail;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.whole.CulverProcess;
@@ -51,8 +51,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Opens the encrypted stores in {@code src/test/past}. Their version was killed while it had
- * finished, running and waiting tasks, and uploads. Those expire, so the server's clock is set back.
- * {@code -Dpast=COMMIT} writes those of one version again.
+ * finished, running and waiting tasks, and uploads. Those expire, so the server's clock is set
+ * back. {@code -Dpast=COMMIT} writes those of one version again.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class PastEncryptionIT {
@@ -146,13 +146,14 @@ class PastEncryptionIT {
             throws IOException, InterruptedException {
         try (CulverServer _ = site.startAt(contents.killed().plus(OUTAGE));
                 AdministrationClient client = AdministrationClient.open(site.data)) {
-PastSite.assertNotFinalized(site.data);
+            PastSite.assertNotFinalized(site.data);
             assertIterableEquals(contents.mail(), ShownMail.messagesOf(site.imap, PastMail.ALICE));
             assertEquals(FILE, new String(download(client, contents.file()), UTF_8));
             assertEquals(BLOB, send(jmap(contents.blob())));
             assertEquals(contents.exportChecksum(), checksumOfFile(client, contents.export()));
 
-            List<Task> imports = contents.imports().stream().map(it -> awaitDone(client, it)).toList();
+            List<Task> imports =
+                    contents.imports().stream().map(it -> awaitDone(client, it)).toList();
             assertTrue(imports.stream().anyMatch(it -> hasWaited(it, contents)), imports::toString);
             try (ImapClient bob = PastMail.logIn(site.imap, PastMail.BOB)) {
                 for (int i = 0; i < IMPORTS; i++) {
@@ -177,7 +178,12 @@ PastSite.assertNotFinalized(site.data);
         try (CulverProcess earlier = site.start(version);
                 AdministrationClient client = AdministrationClient.open(site.data)) {
             new PastMail(site.imap, client).fillAlice();
-            site.run(version, "account", "add", PastMail.BOB, "--password=" + PastMail.password(PastMail.BOB));
+            site.run(
+                    version,
+                    "account",
+                    "add",
+                    PastMail.BOB,
+                    "--password=" + PastMail.password(PastMail.BOB));
             List<String> mail = ShownMail.messagesOf(site.imap, PastMail.ALICE);
             var inbox = Optional.of(MailboxName.INBOX);
             long export = client.operations().start(new ExportMail(ALICE, inbox, Optional.empty()));
@@ -248,7 +254,9 @@ PastSite.assertNotFinalized(site.data);
     private HttpRequest.Builder jmap(String path) {
         String login = PastMail.ALICE + ":" + PastMail.password(PastMail.ALICE);
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + jmapPort + path))
-                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
+                .header(
+                        "Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
     }
 
     private static String send(HttpRequest.Builder request)

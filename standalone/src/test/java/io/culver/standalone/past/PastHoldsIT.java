@@ -50,7 +50,7 @@ class PastHoldsIT {
         }
         Path export = folder.resolve("export.zip");
         try (CulverProcess _ = site.start()) {
-PastSite.assertNotFinalized(site.data);
+            PastSite.assertNotFinalized(site.data);
             String matter = site.run("hold", "show", MATTER);
             assertTrue(matter.contains(CulverProcess.ACCOUNT), matter);
             site.run("hold", "export", MATTER, "--output=" + export);

@@ -2,8 +2,6 @@ package io.culver.standalone.past;
 
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
-import io.culver.model.QuotaResource;
-import io.culver.model.QuotaSetting;
 import io.culver.model.Secret;
 import io.culver.node.admin.account.ChangeQuota;
 import io.culver.node.admin.account.QuotaAmount;
@@ -21,7 +19,6 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;

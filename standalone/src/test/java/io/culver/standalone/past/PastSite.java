@@ -3,25 +3,24 @@ package io.culver.standalone.past;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.culver.node.admin.cluster.ShowCluster;
-import java.util.HashMap;
-import java.time.Clock;
-import java.time.Duration;
-import io.culver.standalone.config.Settings;
-import io.culver.standalone.server.CulverServer;
-import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.node.feature.standby.ShowSite;
 import io.culver.node.feature.standby.SiteStatus;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.config.Settings;
+import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.Eventually;
+import io.culver.testkit.cassandra.CassandraNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,10 +60,14 @@ public final class PastSite {
     static Map<String, Object> onCassandra(CassandraNode node, String keyspace) {
         InetSocketAddress address = node.contactPoint();
         return Map.of(
-                "store", "cassandra",
-                "cassandra.contact-points", address.getHostString() + ":" + address.getPort(),
-                "cassandra.keyspace", keyspace,
-                "cassandra.replication-factor", 1);
+                "store",
+                "cassandra",
+                "cassandra.contact-points",
+                address.getHostString() + ":" + address.getPort(),
+                "cassandra.keyspace",
+                keyspace,
+                "cassandra.replication-factor",
+                1);
     }
 
     /** The option that names the configuration. */
@@ -97,7 +100,8 @@ public final class PastSite {
         return CulverProcess.run(here(command));
     }
 
-    public String run(EarlierVersion version, String... command) throws IOException, InterruptedException {
+    public String run(EarlierVersion version, String... command)
+            throws IOException, InterruptedException {
         return CulverProcess.runIn(version.checkout(), here(command));
     }
 

@@ -146,7 +146,7 @@ class PastStoresIT {
     private void assertShownAsBefore(Path shown) throws IOException, InterruptedException {
         try (var _ = CulverProcess.start("serve", "--config=" + config);
                 AdministrationClient administration = AdministrationClient.open(data)) {
-PastSite.assertNotFinalized(data);
+            PastSite.assertNotFinalized(data);
             administration.run(new UndeleteAccount(new LoginName(PastMail.CAROL)));
             assertIterableEquals(Files.readAllLines(shown), ShownMail.ofAll(imap, administration));
             List<String> differences = new ArrayList<>();

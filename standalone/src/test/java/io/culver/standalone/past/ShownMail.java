@@ -68,8 +68,19 @@ final class ShownMail {
     }
 
     private static List<String> history(AdministrationClient administration, String login) {
-        var show = new ShowHistory(new LoginName(login), empty(), empty(), empty(), false, false, empty(), empty());
-        return Pages.joined(show, administration::run).changes().stream().map(ShownMail::line).toList();
+        var show =
+                new ShowHistory(
+                        new LoginName(login),
+                        empty(),
+                        empty(),
+                        empty(),
+                        false,
+                        false,
+                        empty(),
+                        empty());
+        return Pages.joined(show, administration::run).changes().stream()
+                .map(ShownMail::line)
+                .toList();
     }
 
     /** The form is that of the recordings, whatever {@code account history} prints. */

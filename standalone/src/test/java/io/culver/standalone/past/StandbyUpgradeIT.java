@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.model.LoginName;
-import io.culver.model.Secret;
-import io.culver.node.feature.hold.AddHold;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
@@ -17,8 +14,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Two sites of the last release are upgraded as the manual says: the standby first. */
 @Proof
@@ -91,8 +86,12 @@ class StandbyUpgradeIT {
             primary.run("account", "pack", "ada", pack);
             primary.run("backup", restored.data.resolve("store").toString());
 
-            assertRefused("has the formats of 0.8", () -> primary.run("account", "move", "ada", "--to=" + target.data));
-assertRefused("has the formats of 0.8", () -> primary.run(last, "account", "move", "ada", "--to=" + target.data));
+            assertRefused(
+                    "has the formats of 0.8",
+                    () -> primary.run("account", "move", "ada", "--to=" + target.data));
+            assertRefused(
+                    "has the formats of 0.8",
+                    () -> primary.run(last, "account", "move", "ada", "--to=" + target.data));
             assertRefused("is no file of", () -> target.run(last, "account", "unpack", pack));
             assertRefused("newer release", () -> target.follow(primary, last));
             assertFalse(target.run(last, "account", "list").contains("ada"));

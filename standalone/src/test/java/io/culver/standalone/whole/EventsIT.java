@@ -5,14 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.nio.ByteBuffer;
-import java.util.regex.Pattern;
-import java.util.regex.MatchResult;
 import com.google.protobuf.ByteString;
-import io.culver.storage.codec.ChecksummedFrame;
-import java.util.HexFormat;
-import java.nio.charset.StandardCharsets;
-import io.culver.standalone.past.StoredKeyspace;
 import io.culver.node.feature.webhook.AddReceiver;
 import io.culver.node.feature.webhook.ConfirmEvents;
 import io.culver.node.feature.webhook.Event;
@@ -23,22 +16,28 @@ import io.culver.node.feature.webhook.ShowReceiver;
 import io.culver.node.frame.api.RecordJson;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.past.StoredKeyspace;
+import io.culver.storage.codec.ChecksummedFrame;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.WebhookServer;
 import io.culver.testkit.proof.Proof;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -54,7 +53,7 @@ class EventsIT {
     private static final int RECORDED = 400;
     private static final String UPGRADED = "upgraded_events";
     private static final Pattern CALLED_ROW =
- Pattern.compile("(?<=\"receiver\", \"name\": \"called\", \"value\": \"0x)\\p{XDigit}+");
+            Pattern.compile("(?<=\"receiver\", \"name\": \"called\", \"value\": \"0x)\\p{XDigit}+");
     private static final String SETTING = "http: {private-targets: 127.0.0.1}";
 
     @TempDir private Path folder;
@@ -159,7 +158,8 @@ class EventsIT {
                 leaveEvents(Files.createDirectory(folder.resolve("earlier")));
                 keyspace.save(UPGRADED, archive);
             } else {
-                keyspace.load(archive, it -> CALLED_ROW.matcher(it).replaceFirst(this::readdressed));
+                keyspace.load(
+                        archive, it -> CALLED_ROW.matcher(it).replaceFirst(this::readdressed));
             }
         }
         List<Integer> ports = List.of(CulverProcess.freePort(), CulverProcess.freePort());
@@ -203,12 +203,16 @@ class EventsIT {
 
     /** Gives the recorded receiver this test's port, and a new checksum. Both have five digits. */
     private String readdressed(MatchResult row) {
-        ByteBuffer message = ChecksummedFrame.open(ByteBuffer.wrap(HexFormat.of().parseHex(row.group())));
+        ByteBuffer message =
+                ChecksummedFrame.open(ByteBuffer.wrap(HexFormat.of().parseHex(row.group())));
         String changed =
                 ByteString.copyFrom(message)
                         .toString(ISO_8859_1)
-                        .replaceFirst("http://127.0.0.1:\\d{5}/events", receiver.address().toString());
-        return HexFormat.of().formatHex(ChecksummedFrame.seal(ByteString.copyFrom(changed, ISO_8859_1)).toArray());
+                        .replaceFirst(
+                                "http://127.0.0.1:\\d{5}/events", receiver.address().toString());
+        return HexFormat.of()
+                .formatHex(
+                        ChecksummedFrame.seal(ByteString.copyFrom(changed, ISO_8859_1)).toArray());
     }
 
     private void fetch(Path data, int count) {

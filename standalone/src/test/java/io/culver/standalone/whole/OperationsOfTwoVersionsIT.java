@@ -3,7 +3,6 @@ package io.culver.standalone.whole;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.Test;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.node.admin.account.AddAccounts;
@@ -15,9 +14,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The command lines of the last release and of this version each command the other's server. */
 @Proof

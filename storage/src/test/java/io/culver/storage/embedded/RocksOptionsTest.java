@@ -33,10 +33,16 @@ class RocksOptionsTest {
         assertEquals(Collections.nCopies(ColumnFamily.values().length, FORMAT), formats);
     }
 
-    private static void writeATableInEachFamily(EmbeddedConfig config, Path files) throws RocksDBException {
+    private static void writeATableInEachFamily(EmbeddedConfig config, Path files)
+            throws RocksDBException {
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try (var options = new RocksOptions(config);
-                var rocks = RocksDB.open(options.database(), files.toString(), options.families(), handles)) {
+                var rocks =
+                        RocksDB.open(
+                                options.database(),
+                                files.toString(),
+                                options.families(),
+                                handles)) {
             for (ColumnFamilyHandle handle : handles) {
                 rocks.put(handle, new byte[] {1}, new byte[] {2});
                 rocks.compactRange(handle);

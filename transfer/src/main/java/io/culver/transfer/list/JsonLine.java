@@ -1,8 +1,6 @@
 package io.culver.transfer.list;
 
 import io.culver.transfer.InvalidInputException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.StringJoiner;

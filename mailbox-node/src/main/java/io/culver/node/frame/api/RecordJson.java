@@ -2,9 +2,7 @@ package io.culver.node.frame.api;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -99,7 +97,8 @@ public final class RecordJson {
         }
     }
 
-    private void field(List<Field> known, String name, String path, Map<String, List<Object>> given) {
+    private void field(
+            List<Field> known, String name, String path, Map<String, List<Object>> given) {
         for (Field field : known) {
             if (field.name().equals(name)) {
                 expect(given.put(name, values(field, path)) == null, path, "given twice");

@@ -7,7 +7,6 @@ import io.culver.model.AnnotationName;
 import io.culver.model.Octets;
 import io.culver.model.email.SenderIdentity;
 import io.culver.node.frame.audit.AccessTrail.Kind;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 

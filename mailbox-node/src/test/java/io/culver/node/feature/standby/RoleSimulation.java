@@ -290,7 +290,13 @@ final class RoleSimulation {
                 .rows()
                 .updateStandbyReport(it ->
                         new SiteRows.StandbyReport(
-                                it.passes(), clock.instant(), now, 0, true, false, Optional.empty()));
+                                it.passes(),
+                                clock.instant(),
+                                now,
+                                0,
+                                true,
+                                false,
+                                Optional.empty()));
     }
 
     private void switchTo(Place standby) {

@@ -5,8 +5,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -65,6 +63,7 @@ public record DocumentText(String text, Optional<SkipReason> skipped) {
         if (octets.length < length) {
             throw new StreamCorruptedException("response is incomplete");
         }
-        return Utf8.decode(octets).orElseThrow(() -> new StreamCorruptedException("response is not UTF-8"));
+        return Utf8.decode(octets)
+                .orElseThrow(() -> new StreamCorruptedException("response is not UTF-8"));
     }
 }

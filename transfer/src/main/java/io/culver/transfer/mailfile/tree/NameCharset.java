@@ -1,10 +1,7 @@
 package io.culver.transfer.mailfile.tree;
 
 import io.culver.model.Utf8;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Decodes file names: as UTF-8 if they are valid, else by a code page that is given or guessed. */

@@ -13,7 +13,6 @@ import io.culver.model.email.SenderIdentity;
 import io.culver.model.sieve.UserScripts;
 import io.culver.node.admin.sender.SendingRights;
 import io.culver.node.admin.sieve.VacationNotes;
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -12,14 +12,11 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
-import io.culver.node.frame.api.RecordJson;
 import io.culver.node.frame.api.Table;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
-import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Clock;
 import java.time.Instant;
@@ -108,11 +105,17 @@ public final class VapidKey {
     private String token(String origin, String subject) {
         Instant expires = clock.instant().plus(PushLimits.TOKEN_USE.multipliedBy(2));
         var header = new JWSHeader.Builder(JWSAlgorithm.ES256).type(JOSEObjectType.JWT);
-        var claims = new JWTClaimsSet.Builder().audience(origin).subject(subject).claim("exp", expires.getEpochSecond());
+        var claims =
+                new JWTClaimsSet.Builder()
+                        .audience(origin)
+                        .subject(subject)
+                        .claim("exp", expires.getEpochSecond());
         var token = new SignedJWT(header.build(), claims.build());
         var key = new PKCS8EncodedKeySpec(Base64.getUrlDecoder().decode(stored().pkcs8));
         try {
-            token.sign(new ECDSASigner(KeyFactory.getInstance("EC").generatePrivate(key), Curve.P_256));
+            token.sign(
+                    new ECDSASigner(
+                            KeyFactory.getInstance("EC").generatePrivate(key), Curve.P_256));
         } catch (GeneralSecurityException | JOSEException e) {
             throw new IllegalStateException("every Java has ES256", e);
         }

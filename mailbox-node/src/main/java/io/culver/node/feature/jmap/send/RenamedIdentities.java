@@ -11,7 +11,6 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.email.SenderIdentity;
 import io.culver.node.admin.sender.SendingRights;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -43,8 +43,8 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
      * @param complete the standby's time of completeness, by the primary's clock
      * @param leftOut how many accounts and records the standby leaves out
      * @param obeysHolds true in each confirmation; nodes of 0.7 refuse new holds without it
-     * @param mark the number of the release whose formats the standby takes; absent in the
-     *     rows of 0.7
+     * @param mark the number of the release whose formats the standby takes; absent in the rows of
+     *     0.7
      */
     public record StandbyReport(
             List<String> passes,
