@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.standalone.Culver;
 import io.culver.testkit.net.ReservedPort;
+import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ class ChartHookTest {
         return options;
     }
 
+    @Proof
     @ParameterizedTest
     @MethodSource("examples")
     void passes(String options) throws IOException, InterruptedException {

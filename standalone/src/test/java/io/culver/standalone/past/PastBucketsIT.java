@@ -9,6 +9,7 @@ import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Opens stores in {@code src/test/past} whose mail is only in a bucket that an earlier version has
  * written. {@code -Dpast=COMMIT} writes those of one version again.
  */
+@Proof
 @Execution(ExecutionMode.CONCURRENT)
 class PastBucketsIT {
     @TempDir private Path folder;

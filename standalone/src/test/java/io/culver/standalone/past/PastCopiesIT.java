@@ -8,6 +8,7 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * made of one primary, and compares their mail with what that primary showed. {@code -Dpast=COMMIT}
  * writes those of one version again.
  */
+@Proof
 @Execution(ExecutionMode.CONCURRENT)
 class PastCopiesIT {
     private static final String PACK = "alice.culver";

@@ -13,6 +13,7 @@ import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.proof.Proof;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -71,6 +72,7 @@ class PastStoresIT {
     }
 
     /** Only the store is kept, so search indexes are downloaded from their copies in it. */
+    @Proof
     @ParameterizedTest
     @MethodSource("versions")
     void cassandraStore(EarlierVersion version) throws IOException, InterruptedException {
