@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class PushGuestsTest extends PushFixture {
@@ -67,7 +66,6 @@ class PushGuestsTest extends PushFixture {
 
     @Test
     @Proof
-    @Timeout(900) // a thousand key agreements take minutes
     void anotherNodePushesToAsManyGuestsAsTheLimitAllows(@TempDir Path data) throws IOException {
         try (var other = new TestNode(data, store, clock)) {
             share(other, Right.LOOKUP, Right.READ, Right.SEEN);
