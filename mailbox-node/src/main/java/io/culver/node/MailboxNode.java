@@ -453,6 +453,7 @@ public final class MailboxNode implements AutoCloseable {
 
     /** Starts the work in the background. To be called once the node's own services respond. */
     public void start() {
+        core.startHeartbeat();
         topics.forEach(Topic::start);
         rounds().forEach(core.node().rounds()::start);
         core.startSweeping();

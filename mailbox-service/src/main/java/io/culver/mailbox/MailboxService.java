@@ -17,7 +17,9 @@ import io.culver.mailbox.grpc.OriginInterceptor;
 import io.culver.mailbox.grpc.SweepingGrpcService;
 import io.culver.mailbox.grpc.WorkInterceptor;
 import io.culver.mailbox.handover.AccountsInUse;
+import io.culver.mailbox.heartbeat.Heartbeat;
 import io.culver.mailbox.ingest.FileChunks;
+import io.culver.mailbox.limits.HeartbeatLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.AccountRetention;
@@ -71,6 +73,7 @@ public final class MailboxService implements AutoCloseable {
     private final NodeEnvironment node;
     private final CoreHooks hooks = new CoreHooks();
     private final StoreCopy copy;
+    private final Heartbeat heartbeat;
     private final StandardQuotas quotas;
     private final AccountOwners owners;
     private final Watches watches;
@@ -110,6 +113,7 @@ public final class MailboxService implements AutoCloseable {
                         node.random());
 
         copy = StoreCopy.of(store, node.clock());
+        heartbeat = new Heartbeat(store.accounts().registry(), node.clock());
         quotas = new StandardQuotas(store.accounts().registry(), node.clock());
         owners = newOwners(store, outside.map(it -> it.deleting(deleter)).orElse(deleter));
         owners.guard().pauseWhile(copy::mayLackHolds);
@@ -225,6 +229,17 @@ public final class MailboxService implements AutoCloseable {
         }
     }
 
+    /** Begins to renew the store's heartbeat. To be called once. */
+    public void startHeartbeat() {
+        node.rounds().start(Round.every(HeartbeatLimits.PERIOD, "heartbeat", this::beat).urgent());
+    }
+
+    private void beat(Pass pass) {
+        pass.nextAfter(HeartbeatLimits.RETRY); // if it fails
+        heartbeat.renew();
+        pass.nextAfter(HeartbeatLimits.PERIOD);
+    }
+
     /**
      * Begins to delete what is beyond the retention. To be called once, when all hooks are added.
      */
@@ -293,6 +308,10 @@ public final class MailboxService implements AutoCloseable {
 
     public CoreHooks hooks() {
         return hooks;
+    }
+
+    public Heartbeat heartbeat() {
+        return heartbeat;
     }
 
     public StoreCopy copy() {

@@ -20,8 +20,8 @@ public final class CoreSections {
             new Section(
                     "store",
                     "a fact",
-                    "whether it is a copy, and sweeps; its last backup and restore; fingerprints of keys; which indexes are complete",
-                    Bound.readByName("9"),
+                    "whether it is a copy, and sweeps; its heartbeat, last backup and restore; fingerprints of keys; complete indexes",
+                    Bound.readByName("10"),
                     Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 
     public static final Section MOVED =
