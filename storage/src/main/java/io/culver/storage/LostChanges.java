@@ -1,5 +1,7 @@
 package io.culver.storage;
 
+import java.util.Optional;
+
 /** Changes that a store has lost although they may have been acknowledged. */
 public interface LostChanges {
     /** For stores that cannot find out. */
@@ -20,6 +22,14 @@ public interface LostChanges {
     /** Whether they are lost as the store is a backup. Then the original may still run. */
     default boolean isBackup() {
         return false;
+    }
+
+    /**
+     * Where the store's files are. A copy of them has no mark, but mostly another place. Absent if
+     * the store cannot tell.
+     */
+    default Optional<String> place() {
+        return Optional.empty();
     }
 
     /** To be called when every mailbox has a new UIDVALIDITY. */

@@ -101,7 +101,13 @@ final class BucketFaults {
             context.sleep();
             bucket.place(own);
         }
+        forgetOtherOwner(bucket);
         return "the first";
+    }
+
+    /** As if it had been silent for weeks, after which unnamed objects are deleted again. */
+    static void forgetOtherOwner(FakeObjects bucket) {
+        var _ = bucket.lose("culver-shared"::equals);
     }
 
     private static Octets mark(String installation) {

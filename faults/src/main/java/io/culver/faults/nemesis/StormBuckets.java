@@ -144,6 +144,7 @@ final class StormBuckets implements AutoCloseable {
         if (!differences.isEmpty()) {
             throw new IOException("mail is lost or wrong: " + differences);
         }
+        BucketFaults.forgetOtherOwner(first.objects()); // a node may have marked it late
         long end = System.nanoTime() + QUIET.toNanos();
         while (true) {
             ShowObjects.Shown shown = operations.run(new ShowObjects(List.of(), false));

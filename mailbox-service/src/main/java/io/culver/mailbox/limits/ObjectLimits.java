@@ -92,6 +92,18 @@ public final class ObjectLimits {
     /** Tokens that a store knows as its own, as a write may arrive late. */
     public static final int TOKENS = 32;
 
+    /**
+     * How long nothing is collected in a bucket that another copy of the store may use: time for an
+     * original that was stopped to come back. As long as the default of {@code keep}.
+     */
+    public static final Duration OTHER_COPY = Duration.ofDays(35);
+
+    /**
+     * The same for index files with the text of swept mail, which a store can build again. As long
+     * as a restored store sweeps nothing.
+     */
+    public static final Duration OTHER_COPY_OF_INDEXES = BackupLimits.SWEEPING_PAUSE;
+
     /** How far the clocks of a node and a bucket may differ: as far as S3 allows. */
     public static final Duration CLOCK_DIFFERENCE = Duration.ofMinutes(15);
 

@@ -33,7 +33,8 @@ public interface LargeFiles {
      *
      * @param named the blobs that are needed; read after the files are listed, so that new ones
      *     stay
-     * @return false if the bucket cannot be used, which raises its alarm
+     * @return false if the bucket cannot be used, which raises its alarm, or if another copy of the
+     *     store may need the files
      */
     boolean deleteOthers(AccountId account, Supplier<List<BlobId>> named);
 }

@@ -8,6 +8,7 @@ import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.bucket.S3Server;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -76,6 +77,10 @@ final class BucketServer implements AutoCloseable {
                         + "x\r\n"
                         + Base64.getMimeEncoder().encodeToString(body))
                 .getBytes(StandardCharsets.US_ASCII);
+    }
+
+    MeterRegistry meters() {
+        return server.node().orElseThrow().core().node().meters();
     }
 
     int port() {

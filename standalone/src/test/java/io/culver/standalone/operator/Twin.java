@@ -60,7 +60,7 @@ final class Twin implements AutoCloseable {
     /** The accounts that it has had. Twins have them in the same order, with other ids. */
     final List<AccountId> accounts = new ArrayList<>();
 
-    private final UndatedBucket bucket = new UndatedBucket();
+    final UndatedBucket bucket = new UndatedBucket();
     private final List<String> keys;
     private Server door;
     private ManagedChannel channel;

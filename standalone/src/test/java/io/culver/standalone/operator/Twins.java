@@ -137,7 +137,10 @@ final class Twins implements AutoCloseable {
     void rotateKey() throws IOException {
         keys++;
         Files.writeString(keyFile, key(keys) + key(keys - 1));
-        each(it -> it.restart("objects.round=1s", "objects.audit=0s", "objects.keep=0s"));
+        each(it -> {
+            it.restart("objects.round=1s", "objects.audit=0s", "objects.keep=0s");
+            it.bucket.forgetOtherCopies();
+        });
         // One round notes an unnamed object, and the next one deletes it.
         each(it ->
                 Eventually.eventually(() ->

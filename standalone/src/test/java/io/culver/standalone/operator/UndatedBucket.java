@@ -31,6 +31,11 @@ final class UndatedBucket implements AutoCloseable {
         return "http://127.0.0.1:" + relay.getLocalPort();
     }
 
+    /** Ends the weeks in which a restored store, or one with a lower keep, deletes nothing. */
+    void forgetOtherCopies() {
+        var _ = bucket.objects().lose("culver-shared"::equals);
+    }
+
     private void accept() {
         try {
             while (true) {

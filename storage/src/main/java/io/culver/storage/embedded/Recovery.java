@@ -137,6 +137,17 @@ public final class Recovery implements LostChanges {
         return Files.exists(backup);
     }
 
+    /** Without the number of the device, which can change at each boot. */
+    @Override
+    public Optional<String> place() {
+        try {
+            Path files = DataDirectory.database(directory).toRealPath();
+            return Optional.of(files + " " + Files.getAttribute(files, "unix:ino"));
+        } catch (IOException | UnsupportedOperationException _) {
+            return Optional.of(directory.toAbsolutePath().toString());
+        }
+    }
+
     @Override
     public void forget() {
         try {

@@ -17,7 +17,7 @@ import io.culver.node.frame.api.Right;
         atStandby = true,
         text = {
             "Takes over buckets that another copy of this store has used, or that are empty.",
-            "For a restored backup. Stop the other copy first: objects that only it knows will be deleted."
+            "For a restored backup. The other copy then moves no more mail. Nothing is deleted until it has not run for 35 days."
         })
 public record AdoptBuckets() implements Operation<BucketTopic, Operation.Done> {
     @Override

@@ -23,6 +23,7 @@ import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -271,7 +272,23 @@ public final class ObjectCommands {
             all.add(
                     "old mail needs an older key of culver.objects.keys; 'culver objects status --keys' counts its accounts");
         }
+        if (trouble().isEmpty()) {
+            environment.buckets().forEach(it -> sharing(it).ifPresent(all::add));
+        }
         return all;
+    }
+
+    private Optional<String> sharing(Bucket bucket) {
+        try {
+            return environment
+                    .watch()
+                    .sharedUntil(bucket)
+                    .map(it ->
+                            "bucket %s keeps unused objects until %s, as another copy of this store may need them"
+                                    .formatted(bucket.name(), it.truncatedTo(ChronoUnit.MINUTES)));
+        } catch (BucketException e) {
+            return Optional.ofNullable(e.getMessage());
+        }
     }
 
     /** Reads all accounts, also the deleted and held ones: a sample could miss the last. */

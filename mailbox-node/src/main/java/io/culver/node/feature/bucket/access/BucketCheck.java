@@ -22,12 +22,20 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks that the buckets are this store's, keep what is written, and have this node's time.
  * Methods fail with {@link BucketException}.
+ *
+ * <p>A store that takes a bucket over cannot know whether it replaces the former owner, or is a
+ * rehearsal. So it may write, but deletes only when the bucket has {@linkplain #sharedUntil long}
+ * had no sign of another copy. ADR 0124
  */
 final class BucketCheck {
+    private static final Logger log = LoggerFactory.getLogger(BucketCheck.class);
+
     /** Reads of a mark that was just written: some servers show a change late. */
     private static final int READ_BACKS = 3;
 
@@ -36,6 +44,7 @@ final class BucketCheck {
     private final List<Bucket> buckets;
     private final ParcelRecords records;
     private final StoreCopy copy;
+    private final Optional<String> place;
     private final Duration keep;
     private final Clock clock;
     private final RandomGenerator random;
@@ -46,6 +55,7 @@ final class BucketCheck {
             List<Bucket> buckets,
             ParcelRecords records,
             StoreCopy copy,
+            Optional<String> place,
             Duration keep,
             Clock clock,
             RandomGenerator random,
@@ -53,6 +63,7 @@ final class BucketCheck {
         this.buckets = buckets;
         this.records = records;
         this.copy = copy;
+        this.place = place;
         this.keep = keep;
         this.clock = clock;
         this.random = random;
@@ -72,6 +83,10 @@ final class BucketCheck {
     private record Marks(Bucket bucket, Optional<BucketMark> id, Optional<BucketMark> owner) {
         Stream<BucketMark> all() {
             return Stream.concat(id.stream(), owner.stream());
+        }
+
+        boolean isOfOther(Installation own) {
+            return owner.filter(it -> !own.tokens().contains(it.number())).isPresent();
         }
     }
 
@@ -98,12 +113,12 @@ final class BucketCheck {
                 before.filter(it -> it.direction() != Installation.Direction.RETURNED)
                         .map(Installation::buckets)
                         .orElse(0);
+        if (!isAdopting) {
+            requireNoCopy(found, own);
+        }
         Set<BucketMark> ids = new HashSet<>();
         for (int i = 0; i < found.size(); i++) {
             Marks marks = found.get(i);
-            if (!isAdopting) {
-                requireNoCopy(marks, own);
-            }
             if (marks.id.isEmpty() && !isAdopting && i < used) {
                 throw new BucketException(marks.bucket, BucketFault.EMPTY);
             }
@@ -111,7 +126,15 @@ final class BucketCheck {
                 throw new BucketException(marks.bucket, BucketFault.TWICE);
             }
         }
-        renew(found, own, depth);
+        boolean isElsewhere = isElsewhere(own);
+        // A test system on a volume snapshot shows only by its shorter waiting times.
+        boolean mayBeCopy = own.isCopy() || isElsewhere || keep.compareTo(own.keep()) < 0;
+        for (Marks marks : found) {
+            if (marks.isOfOther(own) || (mayBeCopy && marks.id.isPresent())) {
+                markShared(marks.bucket, own);
+            }
+        }
+        renew(found, own, isElsewhere && !isAdopting ? Depth.WRITING : depth);
         askForPolicies();
     }
 
@@ -151,11 +174,59 @@ final class BucketCheck {
                         Installation.of(new UUID(random.nextLong(), random.nextLong()), keep)));
     }
 
-    private static void requireNoCopy(Marks marks, Installation own) {
-        if (own.isCopy()
-                || marks.owner.filter(it -> !own.tokens().contains(it.number())).isPresent()) {
-            throw new BucketException(marks.bucket, BucketFault.COPY);
+    private void requireNoCopy(List<Marks> found, Installation own) {
+        if (own.isCopy()) {
+            throw new BucketException(buckets.getFirst(), BucketFault.COPY);
         }
+        List<Bucket> taken =
+                found.stream().filter(it -> it.isOfOther(own)).map(Marks::bucket).toList();
+        if (!taken.isEmpty()) {
+            taken.forEach(it -> keepShared(it, own));
+            throw new BucketException(taken.getFirst(), BucketFault.COPY);
+        }
+    }
+
+    /** Keeps the store that has taken the bucket from deleting, as long as this one runs. */
+    private void keepShared(Bucket bucket, Installation own) {
+        try {
+            if (sharedUntil(bucket, ObjectLimits.TOKEN_INTERVAL).isEmpty()) {
+                markShared(bucket, own);
+            }
+        } catch (BucketException e) {
+            log.atDebug().setCause(e).log("Bucket not marked as shared; the next check retries");
+        }
+    }
+
+    /** A recent mark of another node will do. */
+    private void markShared(Bucket bucket, Installation own) {
+        long now = clock.millis();
+        var _ =
+                write(
+                        bucket,
+                        BucketMark.SHARED,
+                        new BucketMark(own.id(), now),
+                        it -> it.number() > now - ObjectLimits.TOKEN_INTERVAL.toMillis());
+    }
+
+    /** The end of a wait that began at the last sign of another copy of the store, until then. */
+    Optional<Instant> sharedUntil(Bucket bucket, Duration wait) {
+        return read(bucket, BucketMark.SHARED)
+                .map(it -> Instant.ofEpochMilli(it.number()).plus(wait))
+                .filter(clock.instant()::isBefore);
+    }
+
+    /** Half of a token stands for the place of the store that has chosen it. */
+    private long nextToken() {
+        long token = random.nextLong();
+        return place.map(it -> (long) it.hashCode() << Integer.SIZE | token >>> Integer.SIZE)
+                .orElse(token);
+    }
+
+    /** Whether the store's files were copied or moved since its last token. */
+    private boolean isElsewhere(Installation own) {
+        return place.isPresent()
+                && !own.tokens().isEmpty()
+                && own.tokens().getLast() >> Integer.SIZE != place.get().hashCode();
     }
 
     /** Reads first: the first bucket may be this one, too. */
@@ -191,7 +262,7 @@ final class BucketCheck {
                                 >= 0;
         if (!haveLast || isDue) {
             boolean isNew = haveLast || own.tokens().isEmpty() || depth == Depth.ADOPTING;
-            long token = isNew ? random.nextLong() : own.tokens().getLast();
+            long token = isNew ? nextToken() : own.tokens().getLast();
             if (isNew) {
                 records.changeInstallation(it -> it.withToken(token, now, keep));
             }

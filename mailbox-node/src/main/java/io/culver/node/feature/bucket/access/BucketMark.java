@@ -23,6 +23,9 @@ record BucketMark(UUID installation, long number) {
     /** Replaced every hour. */
     static final String OWNER = "culver-owner";
 
+    /** Its number is when another copy of the store may last have run, in milliseconds. */
+    static final String SHARED = "culver-shared";
+
     static final int LENGTH = 64;
 
     private static final Pattern TEXT =

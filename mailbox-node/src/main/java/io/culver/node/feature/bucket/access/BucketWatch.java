@@ -81,6 +81,22 @@ public final class BucketWatch {
         run(BucketCheck.Depth.ADOPTING);
     }
 
+    /**
+     * Checks the buckets before a deletion: that confirms the clock, and that this store is their
+     * owner. Returns false if another copy of the store may still need the objects of this bucket.
+     *
+     * @param wait how long there must have been no sign of one
+     */
+    public boolean mayDeleteFrom(Bucket bucket, Duration wait) {
+        check();
+        return check.sharedUntil(bucket, wait).isEmpty();
+    }
+
+    /** Until when nothing is collected in a bucket, for another copy of the store. */
+    public Optional<Instant> sharedUntil(Bucket bucket) {
+        return check.sharedUntil(bucket, ObjectLimits.OTHER_COPY);
+    }
+
     private void run(BucketCheck.Depth depth) {
         checking.lock();
         List<String> warned = warnings();

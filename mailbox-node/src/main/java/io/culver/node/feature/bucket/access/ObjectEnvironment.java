@@ -54,6 +54,7 @@ public record ObjectEnvironment(
                         buckets,
                         records,
                         StoreCopy.of(store, clock),
+                        store.lostChanges().place(),
                         config.times().keep(),
                         clock,
                         random,

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -26,7 +27,7 @@ import java.util.function.BooleanSupplier;
  *
  * <p>An object is named before it is written, and never again once its name was dropped. So it is
  * noted when a list first shows it unnamed, and deleted {@code keep} later. Every backup that is
- * younger than that finds its objects.
+ * younger than that finds its objects. It stays longer while another copy of the store may name it.
  */
 public final class Collector {
     private final ObjectEnvironment environment;
@@ -66,7 +67,9 @@ public final class Collector {
         private final Instant begun;
         private final BiConsumer<AccountId, MailException> failures;
         private final List<ObjectName> objects = new ArrayList<>();
-        private boolean isChecked;
+
+        /** Absent until the first object is due. */
+        private Optional<Boolean> mayDelete = Optional.empty();
 
         Listing(int index, Instant begun, BiConsumer<AccountId, MailException> failures) {
             this.index = index;
@@ -115,8 +118,10 @@ public final class Collector {
                     continue;
                 }
                 if (known.containsKey(object.id())
-                        && !since.plus(environment.times().keep()).isAfter(begun)) {
-                    delete(object);
+                        && !since.plus(environment.times().keep()).isAfter(begun)
+                        && mayDelete()) {
+                    bucket.delete(object.toString());
+                    deleted.increment();
                 } else if (next.size() < ObjectLimits.UNNAMED) {
                     next.put(object.id(), since);
                 }
@@ -143,17 +148,13 @@ public final class Collector {
             return named;
         }
 
-        /**
-         * The check confirms the clock by which the object is due, and that no other store has
-         * adopted the bucket.
-         */
-        private void delete(ObjectName object) {
-            if (!isChecked) {
-                environment.watch().check();
-                isChecked = true;
+        private boolean mayDelete() {
+            if (mayDelete.isEmpty()) {
+                mayDelete =
+                        Optional.of(
+                                environment.watch().mayDeleteFrom(bucket, ObjectLimits.OTHER_COPY));
             }
-            bucket.delete(object.toString());
-            deleted.increment();
+            return mayDelete.orElseThrow();
         }
     }
 }

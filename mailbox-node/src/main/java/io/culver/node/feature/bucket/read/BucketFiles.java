@@ -16,6 +16,7 @@ import io.culver.node.feature.bucket.access.ObjectEnvironment;
 import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.node.feature.bucket.domain.Installation;
 import io.culver.node.feature.bucket.domain.ObjectName;
+import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.codec.SealingKey;
 import java.nio.ByteBuffer;
@@ -167,10 +168,14 @@ final class BucketFiles implements LargeFiles {
     private boolean tryDeleting(AccountId account, Supplier<List<BlobId>> named) {
         try {
             List<ObjectName> objects = dropped(account, named);
-            if (!objects.isEmpty()) {
-                environment.watch().check(); // another store may have adopted the bucket
+            Bucket bucket = environment.buckets().getFirst();
+            if (!objects.isEmpty()
+                    && !environment
+                            .watch()
+                            .mayDeleteFrom(bucket, ObjectLimits.OTHER_COPY_OF_INDEXES)) {
+                return false;
             }
-            objects.forEach(it -> environment.buckets().getFirst().delete(it.toString()));
+            objects.forEach(it -> bucket.delete(it.toString()));
             return true;
         } catch (BucketException e) {
             environment.watch().failed(e);

@@ -92,6 +92,7 @@ class BucketCheckTest {
                         List.of(bucket),
                         new ParcelRecords(store.parcels(), random),
                         StoreCopy.of(store, clock),
+                        Optional.empty(),
                         Duration.ofDays(1),
                         clock,
                         random,
