@@ -19,6 +19,8 @@ import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.BackUpRequest;
 import io.culver.proto.mailbox.v1.FindAccountRequest;
 import io.culver.standalone.administration.netty.LocalConnection;
+import io.culver.storage.StoreBackup;
+import io.culver.storage.WrittenBackup;
 import io.culver.transfer.grpc.ServiceConnection;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -118,20 +120,21 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
     }
 
     /**
-     * Copies the embedded store to a new directory on this machine. Returns until when the copy can
-     * be restored, if it needs a bucket.
+     * Copies the embedded store to a new directory on this machine. Has no deadline, as the service
+     * reads all mail.
      */
-    public Optional<Instant> backUp(Path directory) {
+    public WrittenBackup backUp(Path directory) {
         var request =
                 BackUpRequest.newBuilder().setDirectory(directory.toAbsolutePath().toString());
         var response =
-                ServiceCalls.change(() ->
-                        AdministrationGrpc.newBlockingStub(channel)
-                                .withDeadlineAfter(ServiceCalls.SILENCE)
-                                .backUp(request.build()));
-        return response.hasRestorableUntilMilliseconds()
-                ? Optional.of(Instant.ofEpochMilli(response.getRestorableUntilMilliseconds()))
-                : Optional.empty();
+                ServiceCalls.change(
+                        () -> AdministrationGrpc.newBlockingStub(channel).backUp(request.build()));
+        return new WrittenBackup(
+                response.getIsOnStoresDisk() ? StoreBackup.Disk.OF_STORE : StoreBackup.Disk.OTHER,
+                response.hasRestorableUntilMilliseconds()
+                        ? Optional.of(
+                                Instant.ofEpochMilli(response.getRestorableUntilMilliseconds()))
+                        : Optional.empty());
     }
 
     private AdministrationGrpc.AdministrationBlockingStub calls() {

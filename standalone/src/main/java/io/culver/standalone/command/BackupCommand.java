@@ -7,7 +7,10 @@ import io.culver.standalone.backup.ClusterBackup;
 import io.culver.standalone.backup.NodeCommands;
 import io.culver.standalone.backup.SharedStorage;
 import io.culver.storage.BackupExpiry;
+import io.culver.storage.StoreBackup;
+import io.culver.storage.WrittenBackup;
 import io.culver.storage.cassandra.CassandraConfig;
+import io.culver.storage.embedded.BackupCheck;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -32,7 +35,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "backup",
         description = {
-            "Copies all mail and accounts while Culver runs.",
+            "Copies all mail and accounts while Culver runs, and verifies the copy.",
             "A copy of the embedded store takes the place of the directory 'store' in the data directory when you need it. For Cassandra, give --config; see 'culver restore' and 'culver account pack --backup'."
         })
 public final class BackupCommand implements Callable<Integer> {
@@ -99,7 +102,7 @@ public final class BackupCommand implements Callable<Integer> {
         @Option(
                 names = "--check",
                 description =
-                        "Only checks that a cluster's backup is whole. With --on, the nodes read it.")
+                        "Only checks that a backup is whole, by reading all its files. With --on, a cluster's nodes read it.")
         private boolean checks;
     }
 
@@ -151,6 +154,15 @@ public final class BackupCommand implements Callable<Integer> {
 
     private List<String> lines() throws IOException {
         var progress = new BackupProgress(spec.commandLine().getErr());
+        var embedded = new BackupCheck(directory);
+        if (mode.checks && embedded.isEmbedded()) {
+            embedded.run();
+            String unmarked =
+                    "; it has no mark of a backup, so run 'culver account resync --all' after restoring it";
+            return with(
+                    directory + " is whole" + (embedded.isMarked() ? "" : unmarked),
+                    BackupExpiry.read(directory));
+        }
         if (mode.checks) {
             return whole(
                     directory,
@@ -174,16 +186,25 @@ public final class BackupCommand implements Callable<Integer> {
             return new ClusterBackup(cassandra.get(), directory, progress)
                     .script(commands("ssh {}"), finishing());
         }
-        Optional<Instant> until;
+        return copyEmbedded();
+    }
+
+    private List<String> copyEmbedded() {
+        WrittenBackup written;
         try (AdministrationClient client = service.connect()) {
-            until = client.backUp(directory);
+            written = client.backUp(directory);
         }
         if (isTemporary(directory.toAbsolutePath().normalize()) && Files.notExists(directory)) {
             throw new MailException(
                     MailError.CANNOT,
                     "the service has a temporary directory of its own, in which the copy is lost when it stops: give another place, such as /var/backups/culver");
         }
-        return with("store copied to " + directory, until);
+        if (written.disk() == StoreBackup.Disk.OF_STORE) {
+            new BackupProgress(spec.commandLine().getErr())
+                    .step(
+                            "warning: this copy is on the store's own disk, where it may share the store's files, and their damage; the alerts CulverNoBackup and CulverBackupOld count only a backup to another disk");
+        }
+        return with("store copied to " + directory, written.restorableUntil());
     }
 
     /** Systemd's {@code PrivateTmp=} replaces these directories for a service. */

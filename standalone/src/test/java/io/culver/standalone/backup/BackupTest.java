@@ -2,11 +2,15 @@ package io.culver.standalone.backup;
 
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.Registry;
+import io.culver.node.admin.lastbackup.LastBackup;
 import io.culver.standalone.Commands;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
+import io.culver.testkit.disk.FileDamage;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
@@ -16,12 +20,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 /** {@code culver backup} copies what was acknowledged before, while clients append messages. */
 @Tag("slow")
@@ -68,15 +79,56 @@ class BackupTest {
     }
 
     @Test
-    void theTimeOfTheLastBackupIsAMetric() throws IOException {
+    void aDamagedFileIsNamedByTheBackupAndByItsCheck() throws IOException {
+        Path data = folder.resolve("data");
+        Path first = folder.resolve("first");
+        Path table;
+        try (CulverServer server = Commands.serve(data)) {
+            Commands.run(0, "backup", "--data=" + data, first.toString());
+            assertEquals(
+                    List.of(first + " is whole"),
+                    Commands.run(0, "backup", "--check", first.toString()));
+            Optional<LastBackup> last = LastBackup.anywhere(registry(server));
+            table = FileDamage.last(data.resolve("store"), ".*\\.sst");
+            FileDamage.flip(table, 10, 0);
+
+            Commands.refuses(table.toString(), "backup", "--data=" + data, folder + "/second");
+
+            assertEquals(last, LastBackup.anywhere(registry(server)));
+        }
+        Commands.refuses(
+                first + "/rocksdb/" + table.getFileName(), "backup", "--check", first.toString());
+    }
+
+    private static Registry registry(CulverServer server) {
+        return server.node().orElseThrow().core().accounts().store().registry();
+    }
+
+    /** Linux has a file system of its own there. */
+    private static final class OtherDisk implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext test)
+                throws IOException {
+            return Files.createTempDirectory(Path.of("/dev/shm"), "backup");
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theTimeOfTheLastBackupToAnotherDiskIsAMetric(
+            @TempDir(factory = OtherDisk.class) Path other) throws IOException {
         Path data = folder.resolve("data");
         int port = ReservedPort.next();
         Map<String, Object> keys =
                 Map.of("culver.management.enabled", true, "culver.management.port", port);
         double before = (double) Instant.now().getEpochSecond();
-        try (CulverServer _ = Commands.serve(data, keys)) {
+        try (CulverServer server = Commands.serve(data, keys)) {
             eventually(() -> lastBackup(port) == 0);
-            Commands.run(0, "backup", "--data=" + data, folder + "/today");
+            String said = Commands.output(0, "backup", "--data=" + data, folder + "/today");
+            assertTrue(said.contains("on the store's own disk"), said);
+            assertEquals(Optional.empty(), LastBackup.of(registry(server)));
+            said = Commands.output(0, "backup", "--data=" + data, other + "/today");
+            assertFalse(said.contains("own disk"), said);
         }
         try (CulverServer _ = Commands.serve(data, keys)) {
             eventually(() -> lastBackup(port) >= before);

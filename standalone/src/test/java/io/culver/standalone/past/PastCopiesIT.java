@@ -65,6 +65,7 @@ class PastCopiesIT {
     void aBackupIsRestored(EarlierVersion version) throws IOException, InterruptedException {
         var site = new PastSite(folder, "restored");
         FolderArchive.unpack(version.recorded(BACKUP), site.data.resolve("store"));
+        CulverProcess.run("backup", "--check", site.data.resolve("store").toString());
         try (CulverProcess _ = site.start()) {
             assertTrue(site.run("cluster", "status").contains("copy of a backup"));
             site.run("cluster", "adopt");

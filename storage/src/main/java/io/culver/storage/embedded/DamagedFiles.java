@@ -1,7 +1,6 @@
 package io.culver.storage.embedded;
 
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 import org.slf4j.Logger;
@@ -71,32 +71,34 @@ final class DamagedFiles {
 
     /** Reads a whole table or blob file, and reports it if it is damaged. */
     boolean isSound(String name) {
-        boolean isDamaged = name.endsWith(".blob") ? isDamaged(name) : isTableDamaged(name);
+        boolean isDamaged = isDamaged(name);
         if (isDamaged) {
             report(name, "found before a scrub");
         }
         return !isDamaged;
     }
 
-    private boolean isTableDamaged(String name) {
-        try (var options = new Options();
-                var table = new SstFileReader(options)) {
-            table.open(files.resolve(name).toString());
-            table.verifyChecksum();
+    /** Reads a whole table or blob file. False also if it cannot be read. */
+    static boolean isSound(Path file) {
+        try {
+            if (file.toString().endsWith(".blob")) {
+                return BlobFile.isSound(file);
+            }
+            RocksDB.loadLibrary();
+            try (var options = new Options();
+                    var table = new SstFileReader(options)) {
+                table.open(file.toString());
+                table.verifyChecksum();
+                return true;
+            }
+        } catch (IOException | RocksDBException _) {
             return false;
-        } catch (RocksDBException _) {
-            return live.get().contains("/" + name); // or a compaction has replaced it
         }
     }
 
+    /** A compaction may have replaced the file. */
     private boolean isDamaged(String name) {
-        try {
-            return !BlobFile.isSound(files.resolve(name));
-        } catch (NoSuchFileException _) {
-            return live.get().contains("/" + name); // or a compaction has replaced it
-        } catch (IOException _) {
-            return true;
-        }
+        return !isSound(files.resolve(name)) && live.get().contains("/" + name);
     }
 
     private void report(String name, String damage) {

@@ -264,9 +264,24 @@ public final class Database implements AutoCloseable {
         return admitted;
     }
 
-    /** Whether an existing file is on the disk of this database. */
+    /**
+     * Whether an existing file is on the file system of this database. That can be mounted twice,
+     * as systemd does for a service, and each subvolume of Btrfs has a device number of its own.
+     */
     boolean sharesDiskWith(Path other) throws IOException {
-        return Files.getFileStore(files).equals(Files.getFileStore(other));
+        String device = Files.getFileStore(files).name();
+        return Files.getAttribute(files, "unix:dev").equals(Files.getAttribute(other, "unix:dev"))
+                || (device.startsWith("/dev/") && device.equals(Files.getFileStore(other).name()));
+    }
+
+    /** The file of this database that has the name of a copy. */
+    Path originalOf(Path copy) {
+        return files.resolve(copy.getFileName());
+    }
+
+    /** Reads any table or blob file, without blocking the carrier of a virtual thread. */
+    boolean isSound(Path file) {
+        return guard.read(() -> DamagedFiles.isSound(file));
     }
 
     /** Frees the room of deleted rows however few they are, and waits for that. */

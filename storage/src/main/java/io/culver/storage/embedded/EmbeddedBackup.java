@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Copies an embedded store by a checkpoint of RocksDB: it links the files on the same file system,
- * and copies them elsewhere. The copy gets its name when it is complete and on the disk.
+ * and copies them elsewhere. The copy gets its name when it is on the disk, and has passed a {@link
+ * BackupCheck}.
  */
 public final class EmbeddedBackup implements StoreBackup {
     private static final String WHERE =
@@ -28,7 +30,7 @@ public final class EmbeddedBackup implements StoreBackup {
 
     /** One at a time, as two with one name would write the same part. */
     @Override
-    public synchronized void writeTo(Path directory) {
+    public synchronized Disk writeTo(Path directory) {
         if (Files.exists(directory)) {
             throw new MailException(MailError.ALREADY_EXISTS, directory + " exists already");
         }
@@ -37,9 +39,9 @@ public final class EmbeddedBackup implements StoreBackup {
             PrivateFiles.deleteDirectory(part);
             PrivateFiles.createDirectories(part);
             boolean neededBucket = marks.isSet();
+            Disk disk = database.sharesDiskWith(part) ? Disk.OF_STORE : Disk.OTHER;
             // Its links would keep the files of deleted mail.
-            if (database.sharesDiskWith(part) && database.admitted().isShort()) {
-                discard(part);
+            if (disk == Disk.OF_STORE && database.admitted().isShort()) {
                 throw new MailException(
                         MailError.UNAVAILABLE,
                         "The store's disk is nearly full: write the backup to another disk");
@@ -47,20 +49,53 @@ public final class EmbeddedBackup implements StoreBackup {
             database.copyTo(DataDirectory.database(part));
             // While the copy was made, marks may have been set, and mail returned from the bucket.
             StoreFormat format = marks.format();
-            (neededBucket ? format.with(StoreFormat.Flag.BUCKET) : format).write(part);
+            var check = new BackupCheck(part);
+            verify(check);
+            // Last, as no Culver starts on an interrupted copy that lacks the format.
             PrivateFiles.write(part.resolve(Recovery.BACKUP), "");
+            (neededBucket ? format.with(StoreFormat.Flag.BUCKET) : format).write(part);
+            check.mark();
             DurableFiles.rename(part, directory);
+            return disk;
         } catch (IOException e) {
-            discard(part);
             throw new MailException(
                     MailError.UNAVAILABLE,
                     "The service, which runs as user %s, cannot write %s: %s; %s"
                             .formatted(
                                     System.getProperty("user.name"), directory, reason(e), WHERE));
+        } finally {
+            discard(part);
         }
     }
 
-    /** It may have filled the disk. */
+    private void verify(BackupCheck check) throws IOException {
+        List<Path> damaged = check.damagedValues(database::isSound);
+        List<Path> originals =
+                damaged.stream()
+                        .map(database::originalOf)
+                        .filter(it -> !database.isSound(it) && Files.exists(it))
+                        .toList();
+        if (!originals.isEmpty()) {
+            throw refusal(
+                    BackupCheck.damaged(originals)
+                            + "; keep your earlier backups, and run 'culver account verify --all --content'");
+        }
+        if (!damaged.isEmpty()) {
+            throw refusal(BackupCheck.damaged(damaged) + "; check the disk of the backup");
+        }
+        try {
+            check.requireComplete();
+        } catch (MailException failure) {
+            failure.rethrowUnless(MailError.CORRUPTION);
+            throw refusal(failure.getMessage() + "; check that file in the store, and both disks");
+        }
+    }
+
+    private static MailException refusal(String damage) {
+        return new MailException(MailError.CORRUPTION, "No backup was made: " + damage);
+    }
+
+    /** An unfinished copy may have filled the disk. */
     private static void discard(Path part) {
         try {
             PrivateFiles.deleteDirectory(part);

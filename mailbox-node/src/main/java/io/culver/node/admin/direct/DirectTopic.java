@@ -3,11 +3,10 @@ package io.culver.node.admin.direct;
 import io.culver.mailbox.MailboxService;
 import io.culver.node.admin.direct.grpc.AdministrationGrpcService;
 import io.culver.node.frame.api.Topic;
+import io.culver.storage.WrittenBackup;
 import io.grpc.BindableService;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** The calls that backups, imports and moves make directly. New commands are operations instead. */
@@ -15,10 +14,9 @@ public record DirectTopic(List<BindableService> operatorServices) implements Top
     /**
      * Serves the calls on a core.
      *
-     * @param backup copies the store to a directory, and returns until when the copy can be
-     *     restored
+     * @param backup copies the store to a directory
      */
-    public static DirectTopic of(MailboxService core, Function<Path, Optional<Instant>> backup) {
+    public static DirectTopic of(MailboxService core, Function<Path, WrittenBackup> backup) {
         return new DirectTopic(
                 List.of(
                         new AdministrationGrpcService(

@@ -113,7 +113,7 @@ public final class EncryptionTopic implements Topic {
     }
 
     Optional<Instant> lastBackup() {
-        return LastBackup.of(registry()).map(LastBackup::begun);
+        return LastBackup.anywhere(registry()).map(LastBackup::begun);
     }
 
     KeyChain requireChain() {

@@ -14,6 +14,8 @@ import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Topic;
 import io.culver.node.frame.walk.AllAccounts;
 import io.culver.storage.BackupExpiry;
+import io.culver.storage.StoreBackup;
+import io.culver.storage.WrittenBackup;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -59,16 +61,13 @@ public record BackupTopic(
         }
     }
 
-    /**
-     * Copies the embedded store. Returns until when the copy finds its objects, if it needs a
-     * bucket.
-     */
-    public Optional<Instant> backUp(Path directory) {
+    /** Copies the embedded store. */
+    public WrittenBackup backUp(Path directory) {
         Instant begun = clock.instant();
-        store.backup().writeTo(directory);
+        StoreBackup.Disk disk = store.backup().writeTo(directory);
         Optional<Instant> until = objects.flatMap(it -> it.restorableUntil(begun));
         until.ifPresent(it -> BackupExpiry.write(directory, it));
-        new LastBackup(begun).writeTo(registry);
-        return until;
+        new LastBackup(begun).writeTo(registry, disk);
+        return new WrittenBackup(disk, until);
     }
 }

@@ -19,20 +19,20 @@ import io.culver.proto.mailbox.v1.FindAccountResponse;
 import io.culver.proto.mailbox.v1.ShowLivesRequest;
 import io.culver.proto.mailbox.v1.ShowLivesResponse;
 import io.culver.proto.server.Unary;
+import io.culver.storage.StoreBackup;
+import io.culver.storage.WrittenBackup;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** The gRPC service {@code culver.mailbox.v1.Administration}. */
 public final class AdministrationGrpcService extends AdministrationGrpc.AdministrationImplBase {
     private final Accounts accounts;
     private final MailSettings settings;
-    private final Function<Path, Optional<Instant>> backup;
+    private final Function<Path, WrittenBackup> backup;
 
     public AdministrationGrpcService(
-            Accounts accounts, MailSettings settings, Function<Path, Optional<Instant>> backup) {
+            Accounts accounts, MailSettings settings, Function<Path, WrittenBackup> backup) {
         this.accounts = accounts;
         this.settings = settings;
         this.backup = backup;
@@ -74,8 +74,11 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
 
     @Override
     public void backUp(BackUpRequest request, StreamObserver<BackUpResponse> response) {
-        var answer = BackUpResponse.newBuilder();
-        backup.apply(Path.of(request.getDirectory()))
+        WrittenBackup written = backup.apply(Path.of(request.getDirectory()));
+        var answer =
+                BackUpResponse.newBuilder()
+                        .setIsOnStoresDisk(written.disk() == StoreBackup.Disk.OF_STORE);
+        written.restorableUntil()
                 .ifPresent(it -> answer.setRestorableUntilMilliseconds(it.toEpochMilli()));
         Unary.answer(response, answer.build());
     }
