@@ -1,7 +1,10 @@
 package io.culver.standalone.command;
 
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.node.feature.bucket.access.ObjectsConfig;
 import io.culver.node.feature.transfer.PackAccount;
+import io.culver.node.feature.transfer.grpc.DamagedMessages;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.backup.AccountFromBackup;
 import io.culver.standalone.backup.CassandraProgram;
@@ -104,18 +107,30 @@ final class PackAccountCommand implements Callable<Integer> {
         if (backup != null) {
             return packFrom(backup, file, progress);
         }
+        return pack(file, progress);
+    }
+
+    private int pack(Path file, MoveProgress progress) throws IOException {
+        var damaged = new DamagedMessages();
         try (AdministrationClient client = RunningService.connect(spec)) {
+            var moves = new AccountMoves(client);
             StandardStreams.write(
                     file,
                     spec,
-                    out ->
-                            new AccountMoves(client)
-                                    .pack(account.login(), TimeArguments.parse(at), out, progress));
+                    out -> {
+                        moves.pack(
+                                account.login(), TimeArguments.parse(at), out, progress, damaged);
+                        if (damaged.count() > 0
+                                && !StandardStreams.isOutput(file)
+                                && Files.exists(file)) {
+                            throw new MailException(
+                                    MailError.CORRUPTION,
+                                    "%s is not replaced, as %s messages are damaged: name a new file"
+                                            .formatted(file, damaged.count()));
+                        }
+                    });
         }
-        PrintWriter out = spec.commandLine().getOut();
-        out.println("account " + account + " packed into " + file);
-        out.flush();
-        return 0;
+        return report("account " + account + " packed into " + file, damaged.count());
     }
 
     private int packFrom(Path directory, Path file, MoveProgress count)
@@ -138,10 +153,16 @@ final class PackAccountCommand implements Callable<Integer> {
         } finally {
             objects.ifPresent(it -> it.buckets().forEach(Bucket::close));
         }
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(
+        return report(
                 "account %s packed into %s, with %s"
-                        .formatted(account, file, BackupProgress.allBefore(source.begun())));
+                        .formatted(account, file, BackupProgress.allBefore(source.begun())),
+                damaged);
+    }
+
+    /** Returns the exit code. */
+    private int report(String line, long damaged) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(line);
         if (damaged > 0) {
             out.println("messages that are damaged or missing: " + damaged);
         }

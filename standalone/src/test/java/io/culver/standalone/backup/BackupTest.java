@@ -1,6 +1,7 @@
 package io.culver.standalone.backup;
 
 import static io.culver.testkit.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,9 +21,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +37,8 @@ import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code culver backup} copies what was acknowledged before, while clients append messages. */
 @Tag("slow")
@@ -98,6 +104,48 @@ class BackupTest {
         }
         Commands.refuses(
                 first + "/rocksdb/" + table.getFileName(), "backup", "--check", first.toString());
+    }
+
+    /** In a meta, in a small message, and in the first chunk of a large one. */
+    @ParameterizedTest
+    @CsvSource({"true, 20000, sst", "false, 20000, sst", "false, 100000, blob"})
+    void aPackWithADamagedMessageFailsAndReplacesNoOther(boolean isHeader, int size, String kind)
+            throws IOException {
+        Path data = folder.resolve("data");
+        Path pack = folder.resolve("ada.culver");
+        byte[] noise = new byte[size];
+        new SplittableRandom(1).nextBytes(noise);
+        try (CulverServer server = Commands.serve(data)) {
+            try (AdministrationClient administration = AdministrationClient.open(data)) {
+                Commands.addAccount(administration, "ada");
+            }
+            try (ImapClient client = Commands.logIn(server, "ada")) {
+                String text =
+                        (isHeader ? "" : "Subject: x\r\n\r\n")
+                                + Base64.getMimeEncoder().encodeToString(noise);
+                client.append("INBOX", text.getBytes(StandardCharsets.US_ASCII)).orThrow();
+            }
+            Commands.run(0, "account", "pack", "ada", pack.toString(), "--data=" + data);
+        }
+        byte[] sound = Files.readAllBytes(pack);
+        Path largest =
+                FileDamage.filesIn(data.resolve("store")).stream()
+                        .filter(it -> it.toString().endsWith(kind))
+                        .max(Comparator.comparing(it -> it.toFile().length()))
+                        .orElseThrow();
+        FileDamage.flip(largest, size / 2, 0);
+        try (CulverServer _ = Commands.serve(data)) {
+            Commands.refuses(
+                    "is not replaced", "account", "pack", "ada", pack.toString(), "--data=" + data);
+            assertArrayEquals(sound, Files.readAllBytes(pack));
+            assertEquals(
+                    "messages that are damaged or missing: 1",
+                    Commands.run(1, "account", "pack", "ada", pack + ".new", "--data=" + data)
+                            .getLast());
+        }
+        try (CulverServer _ = Commands.serve(folder.resolve("new"))) {
+            Commands.run(0, "account", "unpack", pack + ".new", "--data=" + folder.resolve("new"));
+        }
     }
 
     private static Registry registry(CulverServer server) {

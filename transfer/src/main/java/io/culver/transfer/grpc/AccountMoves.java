@@ -83,14 +83,23 @@ public final class AccountMoves {
      * @param progress gets the number of messages so far
      */
     public void pack(LoginName login, OutputStream to, LongConsumer progress) throws IOException {
-        write(ReadAccountRequest.newBuilder().setWhole(true), login, to, progress);
+        pack(login, Optional.empty(), to, progress, _ -> {});
     }
 
-    /** The same with the state that it had at a time, if one is given. */
-    public void pack(LoginName login, Optional<Instant> at, OutputStream to, LongConsumer progress)
+    /**
+     * The same with the state that it had at a time, if one is given.
+     *
+     * @param check also gets each part
+     */
+    public void pack(
+            LoginName login,
+            Optional<Instant> at,
+            OutputStream to,
+            LongConsumer progress,
+            Consumer<AccountParts> check)
             throws IOException {
         if (at.isEmpty()) {
-            pack(login, to, progress);
+            write(ReadAccountRequest.newBuilder().setWhole(true), login, to, progress, check);
             return;
         }
         PackedAccount.write(
@@ -100,26 +109,33 @@ public final class AccountMoves {
                         Responses.takeAll(
                                 streams().readPast(PastMail.request(login, at.get())),
                                 ServiceCalls.SILENCE,
-                                out));
+                                check.andThen(out)));
     }
 
     /** As {@link #pack}, but the file has the same parts with or without a legal hold. */
     public void packWithinRetention(LoginName login, OutputStream to, LongConsumer progress)
             throws IOException {
-        write(ReadAccountRequest.newBuilder().setWithinRetention(true), login, to, progress);
+        write(
+                ReadAccountRequest.newBuilder().setWithinRetention(true),
+                login,
+                to,
+                progress,
+                _ -> {});
     }
 
     private void write(
             ReadAccountRequest.Builder request,
             LoginName login,
             OutputStream to,
-            LongConsumer progress)
+            LongConsumer progress,
+            Consumer<AccountParts> check)
             throws IOException {
+        request.setTakesMark(Release.latest().number());
         PackedAccount.write(
                 to,
                 progress,
                 out -> {
-                    read(request.setTakesMark(Release.latest().number()), login, out);
+                    read(request, login, check.andThen(out));
                 });
     }
 

@@ -109,6 +109,7 @@ public final class AccountReader {
             MetaPage page =
                     store.messages()
                             .get(account, emails.subList(from, emails.size()), StoredMeta.WHOLE);
+            page.damaged().forEach(_ -> out.accept(AccountPart.Dropped.DAMAGED_MESSAGE));
             Map<EmailId, StoredMeta> some = new LinkedHashMap<>();
             long octets = 0;
             for (var found : page.found().entrySet()) {
@@ -138,12 +139,27 @@ public final class AccountReader {
                 beginning = store.blobs().beginnings(account, Map.of(email, blob)).get(blob.id());
             }
             if (beginning == null) {
-                out.accept(new AccountPart.Content(email, meta, 0, List.of()));
+                out.accept(new AccountPart.Content(email, meta, 0, unread(account, email, blob)));
             } else {
                 readPieces(account, email, meta, beginning, out);
             }
         });
         metas.clear();
+    }
+
+    /**
+     * No chunk if the first one is missing. If it is damaged, an empty one, as that is reported.
+     */
+    private List<Octets> unread(AccountId account, EmailId email, Blob blob) {
+        try {
+            var _ = store.blobs().get(account, email, blob.id(), 0);
+        } catch (MailException failure) {
+            if (failure.error() == MailError.NO_SUCH_MESSAGE) {
+                return List.of();
+            }
+            failure.rethrowUnless(MailError.CORRUPTION);
+        }
+        return List.of(Octets.EMPTY);
     }
 
     private void readPieces(
