@@ -26,6 +26,9 @@ public final class NodeCommands {
     /** Nodes that use shared storage at the same time, by default: each takes a process here. */
     public static final int AT_ONCE = 64;
 
+    /** A prime, so that weekly backups reach all files, too. */
+    static final int SPOT_CHECK_DAYS = 13;
+
     private static final String FUNCTIONS = functions();
 
     private static final String MARK_CHECK =
@@ -39,6 +42,9 @@ public final class NodeCommands {
     private final String start;
     private final int atOnce;
 
+    /** In how many daily backups each shared file is read once. */
+    private final int checkDays;
+
     /**
      * Checks the first command.
      *
@@ -49,6 +55,10 @@ public final class NodeCommands {
      * @param atOnce how many nodes use shared storage at the same time
      */
     public NodeCommands(String remote, String nodetool, String start, int atOnce) {
+        this(remote, nodetool, start, atOnce, 1);
+    }
+
+    private NodeCommands(String remote, String nodetool, String start, int atOnce, int checkDays) {
         if (atOnce < 1) {
             throw new BackupException("--nodes-at-once must be at least 1");
         }
@@ -60,6 +70,12 @@ public final class NodeCommands {
         this.nodetool = nodetool;
         this.start = start;
         this.atOnce = atOnce;
+        this.checkDays = checkDays;
+    }
+
+    /** Reads only a part of the files that a backup shares with earlier ones. */
+    public NodeCommands spotChecking() {
+        return new NodeCommands(remote, nodetool, start, atOnce, SPOT_CHECK_DAYS);
     }
 
     private static String functions() {
@@ -151,9 +167,9 @@ public final class NodeCommands {
         return inKeyspace(plan, node, script("list", plan.tag()));
     }
 
-    /** Copies the files that a directory of the shared storage lacks. */
+    /** Copies the files that a directory of the shared storage lacks, or has damaged. */
     List<String> store(Plan plan, Member node, Path files) {
-        return inKeyspace(plan, node, script("copy", plan.tag(), files));
+        return inKeyspace(plan, node, script("copy", plan.tag(), files, checkDays));
     }
 
     private List<String> inKeyspace(Plan plan, Member node, String line) {

@@ -82,6 +82,12 @@ public final class BackupCommand implements Callable<Integer> {
     private boolean deletesLarger;
 
     @Option(
+            names = "--spot-check",
+            description =
+                    "With --shared: reads only a thirteenth of the files that DIR has already. A damaged one can then spoil the backups of twelve days.")
+    private boolean spotChecks;
+
+    @Option(
             names = "--nodes-at-once",
             paramLabel = "COUNT",
             description =
@@ -93,7 +99,7 @@ public final class BackupCommand implements Callable<Integer> {
         @Option(
                 names = "--shared",
                 description =
-                        "All nodes have mounted DIR. They add a backup to it, and copy only the files that it lacks.")
+                        "All nodes have mounted DIR. They add a backup to it, and copy only the files that it lacks or has damaged.")
         private boolean shares;
 
         @Option(names = "--finish", description = "Ends a backup whose printed lines have run.")
@@ -115,6 +121,9 @@ public final class BackupCommand implements Callable<Integer> {
         }
         if (deletesLarger && kept == null) {
             throw new ParameterException(spec.commandLine(), "--delete-larger needs --keep");
+        }
+        if (spotChecks && !mode.shares) {
+            throw new ParameterException(spec.commandLine(), "--spot-check needs --shared");
         }
         if (mode.finishes && remote != null) {
             throw new ParameterException(
@@ -149,7 +158,8 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     private NodeCommands commands(String on) {
-        return new NodeCommands(on, nodetool, nodeDirectory, atOnce);
+        var commands = new NodeCommands(on, nodetool, nodeDirectory, atOnce);
+        return spotChecks ? commands.spotChecking() : commands;
     }
 
     private List<String> lines() throws IOException {

@@ -48,19 +48,21 @@ store() {
     env echo "$sum" >"$4.sha256" # the shell's own echo does not name the cause of a failure
 }
 
-# sound SUM FILE: reads a thirteenth of the files each day. As 13 is a prime, weekly backups reach all files, too.
+# sound SUM FILE DAYS: reads each file once in DAYS days, from the storage and not from the node's cache.
 sound() {
-    [ $(((0x${1%"${1#????}"} + day) % 13)) != 0 ] || [ "$(sha256sum <"$2")" = "$1  -" ]
+    [ $(((0x${1%"${1#????}"} + day) % $3)) = 0 ] || return 0
+    dd if="$2" iflag=nocache count=0 status=none 2>/dev/null || true
+    [ "$(sha256sum <"$2")" = "$1  -" ]
 }
 
-# copy TAG DIRECTORY: copies the files that the directory lacks, and prints the checksums of all.
+# copy TAG DIRECTORY DAYS: copies the files that the directory lacks or has damaged, and prints the checksums of all.
 copy() {
     day=$(($(date +%s) / 86400))
     exec 9<.
     flock 9 # the copy of an interrupted command may still run
     list "$1" | while read -r file size crc name; do
         if [ -f "$2/$name.sha256" ] && read -r sum <"$2/$name.sha256" && [ ${#sum} = 64 ] && [ "$sum" = "${sum#*[!0-9a-f]}" ] &&
-            [ "$(stat -c %s "$2/$name" 2>/dev/null)" = "$size" ] && sound "$sum" "$2/$name"; then
+            [ "$(stat -c %s "$2/$name" 2>/dev/null)" = "$size" ] && sound "$sum" "$2/$name" "$3"; then
             echo "kept $size $sum $name"
         else
             store "$file" "$size" "$crc" "$2/$name"

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.culver.file.PrivateFiles;
 import io.culver.node.feature.backup.DeletionsMeanwhile;
 import io.culver.storage.cassandra.ClusterSurvey.Member;
+import io.culver.testkit.disk.FileDamage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -346,6 +347,20 @@ class BackupFilesTest {
         Files.writeString(file, "on");
         assertRefused("another size", () -> checkOnNodes(second));
         share(4);
+        checkOnNodes(first);
+    }
+
+    @Test
+    void theNextBackupMendsAllSharedFilesThatAreDamaged() throws Exception {
+        Path first = share(1);
+        for (Path file : FileDamage.filesIn(backup().resolve(SharedStorage.FILES))) {
+            if (!file.toString().endsWith(".sha256")) {
+                FileDamage.flip(file, 0, 0);
+            }
+        }
+
+        checkOnNodes(share(2));
+
         checkOnNodes(first);
     }
 

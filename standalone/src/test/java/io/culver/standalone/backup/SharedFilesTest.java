@@ -15,7 +15,7 @@ class SharedFilesTest {
     @TempDir Path folder;
 
     @Test
-    void oneOfThirteenDailyBackupsMendsADamagedFile() throws Exception {
+    void withSpotChecksOneOfThirteenDailyBackupsMendsADamagedFile() throws Exception {
         Files.writeString(
                 Files.createDirectories(folder.resolve("node/table/snapshots/tag"))
                         .resolve("a-Data.db"),
@@ -35,7 +35,8 @@ class SharedFilesTest {
                 Objects.requireNonNull(NodeCommands.class.getResourceAsStream("node.sh"))) {
             String script =
                     new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                            + "date() { echo %s; }; copy tag ../storage".formatted(day * 86_400);
+                            + "date() { echo %s; }; copy tag ../storage %s"
+                                    .formatted(day * 86_400, NodeCommands.SPOT_CHECK_DAYS);
             Process shell =
                     new ProcessBuilder("sh", "-c", script)
                             .directory(folder.resolve("node").toFile())
