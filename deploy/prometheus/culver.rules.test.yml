@@ -266,7 +266,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: new}
             exp_annotations:
-              summary: The store has never been backed up
+              summary: The store has never been backed up to another disk
               runbook: docs/operating/backup.md#when-backups-are-missing
       - {alertname: CulverBackupOld, eval_time: 39h, exp_alerts: []}
 

@@ -546,7 +546,7 @@ groups:
         for: 36h
         labels: {severity: info}
         annotations:
-          summary: "The store has never been backed up"
+          summary: "The store has never been backed up to another disk"
           runbook: docs/operating/backup.md#when-backups-are-missing
       - alert: CulverSweepingPaused
         expr: >-
