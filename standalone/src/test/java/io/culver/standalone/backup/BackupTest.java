@@ -131,7 +131,7 @@ class BackupTest {
         Path largest =
                 FileDamage.filesIn(data.resolve("store")).stream()
                         .filter(it -> it.toString().endsWith(kind))
-                        .max(Comparator.comparing(it -> it.toFile().length()))
+                        .max(Comparator.comparingLong(it -> it.toFile().length()))
                         .orElseThrow();
         FileDamage.flip(largest, size / 2, 0);
         try (CulverServer _ = Commands.serve(data)) {
