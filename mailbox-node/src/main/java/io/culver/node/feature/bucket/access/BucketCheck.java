@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A store that takes a bucket over cannot know whether it replaces the former owner, or is a
  * rehearsal. So it may write, but deletes only when the bucket has {@linkplain #sharedUntil long}
- * had no sign of another copy. ADR 0124
+ * had no sign of another copy.
  */
 final class BucketCheck {
     private static final Logger log = LoggerFactory.getLogger(BucketCheck.class);
