@@ -415,6 +415,20 @@ tests:
               summary: "A clock differs from the others: search s:7145"
               runbook: docs/operating/repair.md#culver-is-slow
 
+  - name: a Cassandra node that can lose mail is critical at once
+    interval: 1m
+    input_series:
+      - {series: 'culver_cassandra_unfit_nodes{instance="a"}', values: '0 3 3'}
+    alert_rule_test:
+      - {alertname: CulverCassandraUnfit, eval_time: 0m, exp_alerts: []}
+      - alertname: CulverCassandraUnfit
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: "3 Cassandra nodes have a version or setting that can lose acknowledged mail"
+              runbook: docs/operating/repair.md#unfit-cassandra-node
+
   - name: transfers fill their budget, or the memory outside the heap
     interval: 1m
     input_series:

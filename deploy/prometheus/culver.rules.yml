@@ -262,9 +262,9 @@ groups:
       - alert: CulverCassandraUnfit
         expr: >-
           culver_cassandra_unfit_nodes > 0
-        labels: {severity: warning}
+        labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} Cassandra nodes have a version or setting that commits cannot rely on"
+          summary: "{{ $value }} Cassandra nodes have a version or setting that can lose acknowledged mail"
           runbook: docs/operating/repair.md#unfit-cassandra-node
       - alert: CulverHeapFull
         expr: >-

@@ -28,7 +28,7 @@ cassandra:
   port: 9042
   tls: true
   # For the trial, and for restoreAccount.
-  image: cassandra:5.0
+  image: cassandra:5.0.9
   storage: 5Gi
 
 # The public services imap, jmap and site. The trial's are of the type ClusterIP.

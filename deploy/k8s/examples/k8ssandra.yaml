@@ -7,7 +7,7 @@ metadata:
 spec:
   auth: true
   cassandra:
-    serverVersion: 5.0.4
+    serverVersion: 5.0.9
     config:
       cassandraYaml:
         paxos_variant: v2

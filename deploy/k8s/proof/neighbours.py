@@ -67,7 +67,7 @@ class Cassandra:
         role = "CREATE ROLE IF NOT EXISTS culver WITH LOGIN = true AND PASSWORD = 'a secret of the proof'"
         wait_for("the first node to see the second", lambda: not self.failure(role))
         self.run("GRANT CREATE ON ALL KEYSPACES TO culver")
-        self.run("GRANT SELECT ON KEYSPACE system_views TO culver")
+        self.run("GRANT SELECT ON TABLE system_views.settings TO culver")
 
     @staticmethod
     def start(name: str, image: str, storage: Path, seed: str) -> str:

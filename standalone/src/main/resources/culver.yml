@@ -678,8 +678,9 @@ culver:
     datacenter: datacenter1
     # The keyspace, which Culver creates at its first start.
     keyspace: culver
-    # The number of replicas. Use 3 for mail that matters. The value counts only when the keyspace is created.
-    replication-factor: 1
+    # The number of replicas. With 0, there are three, or as many as the datacenter has nodes if these are fewer.
+    # The value counts only when the keyspace is created.
+    replication-factor: 0
     # The user, and the file with only the password, if Cassandra requires a login. A changed password is used
     # for new connections, without a restart. See docs/operating/cassandra.md#set-up-a-password-and-tls.
     username: ""
@@ -694,7 +695,7 @@ culver:
     # used for new connections.
     certificate: ""
     key: ""
-    # Accepts Cassandra's `commitlog_sync: periodic` with several replicas. A power cut can then lose
+    # Accepts Cassandra's `commitlog_sync: periodic`, without an alert. A power cut can then lose
     # acknowledged mail. See docs/operating/cassandra.md#settings.
     allow-periodic-sync: false
     # Accepts mailbox nodes that differ in `datacenter`. An account that is used in more than one datacenter can

@@ -27,6 +27,7 @@ record Lab(
     /** A server that is not started, and that sweeps only when it is asked to. */
     WholeCulver server(String keyspace) throws IOException {
         var server = new WholeCulver(build, directory.resolve(keyspace), cassandra.address());
+        server.set("cassandra.allow-periodic-sync", true);
         server.set("mailbox.swept-accounts-per-second", 0);
         server.set("search.attachments", false);
         server.set("search.copies", "always");

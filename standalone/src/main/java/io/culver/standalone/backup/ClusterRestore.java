@@ -80,6 +80,7 @@ public final class ClusterRestore {
         MasterKeysFile.requireKeys(directory, encryption);
         BackupFiles files = BackupFiles.of(manifest, directory);
         checkCluster(manifest, cluster);
+        warnOfFaults();
         Optional<ReadingNodes> nodes = remote.map(it -> ReadingNodes.of(config, it, progress));
         checkLoaderAndFiles(manifest, files, nodes);
         checkCluster(manifest, cluster); // that may have taken hours
@@ -171,6 +172,13 @@ public final class ClusterRestore {
                         "Cassandra's clock shows %s, and the backup is of %s: set the clock",
                         cluster.now(), plan.begun());
             }
+        }
+    }
+
+    /** A restore is urgent, so it continues on nodes on which a new keyspace is refused. */
+    private void warnOfFaults() {
+        try (var cluster = new ClusterSurvey(config)) {
+            cluster.checkNodes(true).forEach(it -> progress.step("WARNING: " + it));
         }
     }
 

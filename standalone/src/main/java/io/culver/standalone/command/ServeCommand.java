@@ -74,7 +74,7 @@ public final class ServeCommand implements Callable<Integer> {
     @Option(
             names = "--with-store",
             description =
-                    "With --check: also logs in to Cassandra, and fails if the store needs a key that is not configured.")
+                    "With --check: also logs in to Cassandra, and names releases and settings of its nodes that can lose mail. Fails if the start would refuse them, or if the store needs a key that is not configured.")
     private boolean checksStore;
 
     @Spec private CommandSpec spec = CommandSpec.create();

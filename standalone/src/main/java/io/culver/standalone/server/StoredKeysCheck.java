@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Compares the keys of a configuration with those that its Cassandra keyspace needs. Changes
- * nothing there, not even the schema.
+ * Compares the keys of a configuration with those that its Cassandra keyspace needs, and checks the
+ * nodes as a start does. Changes nothing there, not even the schema.
  */
 public final class StoredKeysCheck {
     /** A network policy can take seconds to let a new pod through. */
@@ -33,6 +33,7 @@ public final class StoredKeysCheck {
      * be meant to end that.
      *
      * @throws ConfigurationException if a key is missing
+     * @throws io.culver.storage.UnusableStoreException if a start would refuse the nodes
      */
     public static String run(Map<String, Object> values) throws InterruptedException {
         try (Settings settings = Settings.of(values)) {
@@ -54,15 +55,26 @@ public final class StoredKeysCheck {
                             masters,
                             Stores.encryption(settings, Clock.systemUTC()).keys().inFile(),
                             "the store");
-                    return "no key that the store has recorded is missing";
+                    return "no key that the store has recorded is missing"
+                            + describe(cluster.checkNodes(settings.cassandra().awaitRestore()));
                 } catch (UnreachableStoreException away) {
                     if (attempt == ATTEMPTS) {
-                        return "the keys were NOT compared with the store: " + away.getMessage();
+                        return "the keys were NOT compared with the store, and its nodes were not checked: "
+                                + away.getMessage();
                     }
                     Thread.sleep(PAUSE);
                 }
             }
         }
+    }
+
+    private static String describe(List<String> faults) {
+        if (faults.isEmpty()) {
+            return "";
+        }
+        return "\nWARNING: "
+                + String.join("\nWARNING: ", faults)
+                + "\nCulver starts all the same, as the keyspace is not new. Until these faults are mended, 'cluster check' says DEGRADED, and the critical alert CulverCassandraUnfit fires";
     }
 
     private static void requireAll(KeyRecord stored, Settings settings) {

@@ -137,6 +137,7 @@ record SecuredCassandra(TrustedProcesses certificates, CassandraProcess node)
                 .settings(ProcessRole.MAILBOX)
                 .forEach((key, file) -> keys.put(key.replace("services", "cassandra"), file));
         keys.put("culver.cassandra.contact-points", "127.0.0.1:" + node.contactPoint().getPort());
+        keys.put("culver.cassandra.allow-periodic-sync", true);
         keys.put("culver.cassandra.username", "cassandra");
         keys.put(
                 "culver.cassandra.password-file",

@@ -78,7 +78,7 @@ class SecuredCassandraIT {
                             "CREATE KEYSPACE own WITH replication ="
                                     + " {'class': 'NetworkTopologyStrategy', 'datacenter1': 1}",
                             "GRANT ALL ON KEYSPACE own TO culver",
-                            "GRANT SELECT ON KEYSPACE system_views TO culver")
+                            "GRANT SELECT ON TABLE system_views.settings TO culver")
                     .forEach(administrator::execute);
         }
         Map<String, String> own =
@@ -128,6 +128,26 @@ class SecuredCassandraIT {
                 assertThrows(ConfigurationException.class, () -> StoredKeysCheck.run(values))
                         .toString();
         assertTrue(refusal.contains(keys.fingerprints().getFirst()), refusal);
+    }
+
+    @Test
+    void theCheckSaysWhatAStartWouldDoAboutPeriodicSyncs() throws InterruptedException {
+        Map<String, Object> values = cassandra.settings();
+        values.put("culver.cassandra.keyspace", "unsynced");
+        values.put("culver.cassandra.allow-periodic-sync", false);
+        String refusal =
+                assertThrows(UnusableStoreException.class, () -> StoredKeysCheck.run(values))
+                        .toString();
+        assertTrue(refusal.contains("set commitlog_sync: batch"), refusal);
+
+        values.put("culver.cassandra.await-restore", true);
+        assertTrue(StoredKeysCheck.run(values).contains("CulverCassandraUnfit"));
+
+        values.put("culver.cassandra.await-restore", false);
+        open(Map.of("keyspace", "unsynced")).close();
+        String said = StoredKeysCheck.run(values);
+        assertTrue(said.contains("set commitlog_sync: batch"), said);
+        assertTrue(said.contains("Culver starts all the same"), said);
     }
 
     /** Cassandra refuses in the same way if the node with the permissions is down. */
@@ -192,7 +212,15 @@ class SecuredCassandraIT {
         var lines = new LoggedLines("TEXT");
         lines.listen();
         try {
-            refuses("commitlog_sync", Map.of("keyspace", "three", "replication-factor", "3"));
+            refuses(
+                    "commitlog_sync",
+                    Map.of(
+                            "keyspace",
+                            "three",
+                            "replication-factor",
+                            "3",
+                            "allow-periodic-sync",
+                            "false"));
             lines.await("system_auth has too few replicas", "replicas=\"1\"", "needed=\"3\"");
         } finally {
             lines.leave();

@@ -23,7 +23,7 @@ public final class CassandraCluster {
      * upgrades the keyspace.
      *
      * @param telemetry gets a span for each statement
-     * @param meters get the number of nodes that {@link StartupChecks} rejects
+     * @param meters get the number of {@link UnsupportedNodes}
      * @param tables prepares the statements of a store, which closes the client when it is closed
      * @throws UnreachableStoreException if the cluster does not answer within about 15 seconds
      * @throws UnusableStoreException if it refuses the login, has no such data centre, or is not
@@ -61,7 +61,7 @@ public final class CassandraCluster {
         var connector = new Connector(config);
         try (CqlSession session = connector.connectToChangeTheSchema()) {
             var checks = new StartupChecks(session, config);
-            checks.checkNodes();
+            checks.checkNodes(restored.isPresent());
             new SchemaMigrator(session, config).migrate(restored);
             checks.checkTables();
             checks.checkHome();

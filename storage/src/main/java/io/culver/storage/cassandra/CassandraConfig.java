@@ -1,7 +1,9 @@
 package io.culver.storage.cassandra;
 
+import com.datastax.oss.driver.api.core.metadata.Node;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -10,7 +12,7 @@ import java.util.List;
  * @param contactPoints hosts of the first nodes to contact; their addresses may change
  * @param localDatacenter data centre of all quorums
  * @param keyspace created if it does not exist
- * @param replicationFactor for a new keyspace; an existing one keeps its own
+ * @param replicationFactor for a new keyspace, or {@link #BY_RING}; an existing one keeps its own
  * @param connectTimeout for one connection
  * @param requestTimeout for one request; longer than Cassandra's own timeouts (5 s for reads), so
  *     that Cassandra can report the outcome of slow requests
@@ -24,6 +26,12 @@ public record CassandraConfig(
         Duration requestTimeout,
         CassandraAccess access,
         AcceptedRisks risks) {
+    /** As the replication factor: three, or the number of nodes if they are fewer. */
+    public static final int BY_RING = 0;
+
+    /** The fewest replicas of which a majority outlasts the loss of one. */
+    private static final int USUAL_REPLICAS = 3;
+
     public CassandraConfig {
         contactPoints = List.copyOf(contactPoints);
         if (contactPoints.isEmpty()) {
@@ -35,8 +43,8 @@ public record CassandraConfig(
         if (!keyspace.matches("[a-z][a-z0-9_]{0,47}")) {
             throw new IllegalArgumentException("invalid keyspace name: " + keyspace);
         }
-        if (replicationFactor < 1) {
-            throw new IllegalArgumentException("replication factor below 1");
+        if (replicationFactor < 0) {
+            throw new IllegalArgumentException("negative replication factor");
         }
     }
 
@@ -47,11 +55,22 @@ public record CassandraConfig(
                 contactPoints,
                 localDatacenter,
                 "culver",
-                3,
+                USUAL_REPLICAS,
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(8),
                 CassandraAccess.OPEN,
                 AcceptedRisks.NONE);
+    }
+
+    /**
+     * The replicas of a new keyspace. Nodes that are down count, as they still own their ranges.
+     */
+    int replicasAmong(Collection<Node> nodes) {
+        long local =
+                nodes.stream().filter(it -> localDatacenter.equals(it.getDatacenter())).count();
+        return replicationFactor == BY_RING
+                ? Math.clamp(local, 1, USUAL_REPLICAS)
+                : replicationFactor;
     }
 
     public CassandraConfig withKeyspace(String keyspace, int replicationFactor) {

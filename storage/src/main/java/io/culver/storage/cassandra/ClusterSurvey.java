@@ -91,6 +91,16 @@ public final class ClusterSurvey implements AutoCloseable {
                 .max(Comparator.naturalOrder());
     }
 
+    /**
+     * Checks the nodes as a start does, and fails where that would be refused.
+     *
+     * @param isRestore whether the keyspace gets its mail from a backup
+     * @return the faults that can lose mail, but with which Culver starts; each says what to do
+     */
+    public List<String> checkNodes(boolean isRestore) {
+        return read(() -> new StartupChecks(session, config).checkNodes(isRestore));
+    }
+
     public String name() {
         return Columns.text(local(), "cluster_name");
     }

@@ -190,15 +190,17 @@ final class SchemaMigrator {
 
     private void createKeyspace() {
         if (!hasKeyspace()) {
+            int replicas = config.replicasAmong(session.getMetadata().getNodes().values());
+            log.atInfo()
+                    .addKeyValue("keyspace", config.keyspace())
+                    .addKeyValue("replicas", replicas)
+                    .log("Creating the keyspace");
             run(
                     """
                     CREATE KEYSPACE IF NOT EXISTS %s
                     WITH replication = {'class': 'NetworkTopologyStrategy', '%s': %s}
                     """
-                            .formatted(
-                                    config.keyspace(),
-                                    config.localDatacenter(),
-                                    config.replicationFactor()));
+                            .formatted(config.keyspace(), config.localDatacenter(), replicas));
         }
         awaitAgreement(); // the next statement may go to another node
     }

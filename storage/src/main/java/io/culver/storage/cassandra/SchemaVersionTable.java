@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -74,6 +75,15 @@ final class SchemaVersionTable {
     Optional<Work> find(int version) {
         return Optional.ofNullable(session.execute(select(keyspace, version)).one())
                 .map(SchemaVersionTable::work);
+    }
+
+    /** Whether Culver has used the keyspace, or a restore into it has begun. */
+    boolean hasAny() {
+        try {
+            return find(1).isPresent() || find(SchemaMigrator.RESTORING).isPresent();
+        } catch (InvalidQueryException _) {
+            return false; // there is no such keyspace or table
+        }
     }
 
     static SimpleStatement select(Keyspace keyspace, int version) {

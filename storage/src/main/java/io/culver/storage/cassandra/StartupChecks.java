@@ -7,24 +7,28 @@ import com.datastax.oss.driver.api.core.Version;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
+import com.datastax.oss.driver.api.core.metadata.NodeState;
 import com.datastax.oss.driver.api.core.servererrors.QueryExecutionException;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.storage.UnreachableStoreException;
 import io.culver.storage.UnusableStoreException;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rejects clusters on which commits would not be linearizable, or quorum reads not monotonic. Each
- * message tells operators what to do.
+ * Rejects clusters on which commits would not be linearizable, or quorum reads not monotonic. Also
+ * finds <em>faults</em>: releases and settings that can lose acknowledged mail. Each message tells
+ * operators what to do. ADR 0118
  */
 final class StartupChecks {
     private static final String SETTINGS =
@@ -32,19 +36,21 @@ final class StartupChecks {
             SELECT name, value FROM system_views.settings
              WHERE name IN ('paxos_variant', 'commitlog_sync')
             """;
-    private static final String REPLICATION =
+    private static final String RELEASE =
             """
-            SELECT replication FROM system_schema.keyspaces WHERE keyspace_name = ?
+            SELECT release_version FROM system.local
+            """;
+    private static final String KEYSPACE =
+            """
+            SELECT replication, durable_writes FROM system_schema.keyspaces WHERE keyspace_name = ?
             """;
     private static final String READ_REPAIR =
             """
             SELECT table_name, read_repair FROM system_schema.tables WHERE keyspace_name = ?
             """;
 
-    /** The first versions of 4.1 and 5.0 without CASSANDRA-19617. */
-    private static final Version OLDEST_4 = Objects.requireNonNull(Version.parse("4.1.6"));
-
-    private static final Version OLDEST_5 = Objects.requireNonNull(Version.parse("5.0-rc1"));
+    /** In one refusal. The nodes of a large ring usually all have the same. */
+    private static final int FAULTS_NAMED = 3;
 
     private static final Logger log = LoggerFactory.getLogger(StartupChecks.class);
 
@@ -57,10 +63,15 @@ final class StartupChecks {
     }
 
     /**
-     * Checks all nodes before the keyspace is used. Periodic syncs are refused only for a new
-     * keyspace, so that services that had them still start; {@link UnsupportedNodes} reports them.
+     * Checks all nodes before the keyspace is used. Faults are refused only for a new keyspace:
+     * where there is mail, a refusal would take it from its users, and {@link UnsupportedNodes}
+     * reports them instead.
+     *
+     * @param isRestore whether the keyspace gets its mail from a backup
+     * @return the faults that were not refused
      */
-    void checkNodes() {
+    @CanIgnoreReturnValue
+    List<String> checkNodes(boolean isRestore) {
         Collection<Node> nodes = session.getMetadata().getNodes().values();
         if (nodes.stream().noneMatch(this::isLocal)) {
             String there =
@@ -75,12 +86,39 @@ final class StartupChecks {
         if (config.access().login().isPresent()) {
             checkRoles();
         }
-        boolean isNew = replication(config.keyspace()).isEmpty();
+        List<String> faults = new ArrayList<>();
+        List<Node> silent = new ArrayList<>();
         for (Node node : nodes) {
-            if (!checkNode(node, isNew)) {
-                warnUnchecked(node);
-            }
+            faultsOf(node).ifPresentOrElse(faults::addAll, () -> silent.add(node));
         }
+        silent.forEach(it -> faults.addAll(faultsOfSilent(it)));
+        boolean isDoubtful = silent.stream().anyMatch(it -> it.getState() == NodeState.UP);
+        if ((isDoubtful || !faults.isEmpty()) && !isRestore && isNew()) {
+            throw refusalOfNewKeyspace(faults);
+        }
+        silent.forEach(StartupChecks::warnUnchecked);
+        return faults.stream().distinct().toList();
+    }
+
+    /** A keyspace that an administrator has created is new, too, until Culver has used it. */
+    private boolean isNew() {
+        return !new SchemaVersionTable(session, new Keyspace(config.keyspace())).hasAny();
+    }
+
+    private UnusableStoreException refusalOfNewKeyspace(List<String> faults) {
+        if (faults.isEmpty()) {
+            return new UnreachableStoreException(
+                    "Keyspace %s is new, and a Cassandra node that is up has not returned its settings yet"
+                            .formatted(config.keyspace()));
+        }
+        String named = faults.stream().limit(FAULTS_NAMED).collect(Collectors.joining(". "));
+        int more = faults.size() - FAULTS_NAMED;
+        return new UnusableStoreException(
+                "Keyspace %s is new, and is refused. %s%s"
+                        .formatted(
+                                config.keyspace(),
+                                named,
+                                more > 0 ? ". Further faults of nodes: " + more : ""));
     }
 
     /** Cassandra refuses all statements of a role whose permissions it cannot read. */
@@ -101,79 +139,79 @@ final class StartupChecks {
     }
 
     /**
-     * Checks a node's version, and its settings if it is in the data centre.
+     * The faults of a node. Those of other data centres have none, as they neither answer nor
+     * acknowledge statements.
      *
-     * @return false if the node did not return its settings
+     * @return empty if the node did not return its settings
+     * @throws UnusableStoreException if no commit can rely on the node
      */
-    boolean checkNode(Node node) {
-        return checkNode(node, true);
-    }
-
-    private boolean checkNode(Node node, boolean includesSync) {
+    Optional<List<String>> faultsOf(Node node) {
         String name = node.getEndPoint().toString();
-        checkVersion(name, node.getCassandraVersion());
+        Releases.requireUsable(name, node.getCassandraVersion());
         if (!isLocal(node)) {
-            return true;
+            return Optional.of(List.of());
         }
         Optional<Map<String, String>> settings = settings(node);
-        settings.ifPresent(found -> {
-            checkPaxos(name, found.getOrDefault("paxos_variant", "unknown"));
-            if (includesSync && !config.risks().periodicSync()) {
-                checkSync(
-                        name,
-                        found.getOrDefault("commitlog_sync", "unknown"),
-                        replicas(config.keyspace()));
-            }
-        });
-        return settings.isPresent();
+        if (settings.isEmpty()) {
+            return Optional.empty();
+        }
+        // After an upgrade, the node itself is the first to know its release.
+        Version own = Releases.requireUsable(name, Version.parse(settings.get().get("release")));
+        checkPaxos(name, settings.get().getOrDefault("paxos_variant", "unknown"));
+        List<String> faults = faultsOf(name, own, settings.get(), config.risks());
+        if (keyspace(config.keyspace())
+                .filter(it -> !it.getBoolean("durable_writes"))
+                .isPresent()) {
+            faults.add(
+                    "Cassandra keyspace %s has no commit log, so a crash can lose acknowledged mail: ALTER KEYSPACE %s WITH durable_writes = true"
+                            .formatted(config.keyspace(), config.keyspace()));
+        }
+        return Optional.of(faults);
+    }
+
+    /** The faults of a node that does not answer. The other nodes know its release. */
+    List<String> faultsOfSilent(Node node) {
+        String name = node.getEndPoint().toString();
+        return Optional.ofNullable(node.getCassandraVersion())
+                .map(it -> faultsOf(name, it, Map.of(), config.risks()))
+                .orElse(List.of());
+    }
+
+    /**
+     * A node with periodic syncs forgets up to ten seconds of what it acknowledged when its machine
+     * loses power. Further replicas do not make that safe: if one was down in that time, those that
+     * are left are a majority that does not know the last commits, and replaces them.
+     */
+    static List<String> faultsOf(
+            String node, Version version, Map<String, String> settings, AcceptedRisks risks) {
+        List<String> faults = new ArrayList<>();
+        if (Releases.isFaulty(version)) {
+            faults.add(
+                    "Cassandra node %s is version %s, which can lose acknowledged mail: %s"
+                            .formatted(node, version, Releases.UPGRADE));
+        }
+        if ("periodic".equalsIgnoreCase(settings.get("commitlog_sync")) && !risks.periodicSync()) {
+            faults.add(
+                    "Cassandra node %s has commitlog_sync: periodic, so a power cut can lose acknowledged mail: set commitlog_sync: batch in its cassandra.yaml and restart it"
+                            .formatted(node));
+        }
+        return faults;
     }
 
     /** How many nodes of the data centre have each row, or will once there is a keyspace. */
     private int replicas(String keyspace) {
-        return replication(keyspace)
+        return keyspace(keyspace)
+                .map(row -> row.getMap("replication", String.class, String.class))
                 .map(it ->
                         it.getOrDefault(
                                 config.localDatacenter(),
                                 it.getOrDefault("replication_factor", "1")))
                 .map(Integer::parseInt)
-                .orElse(config.replicationFactor());
+                .orElseGet(() -> config.replicasAmong(session.getMetadata().getNodes().values()));
     }
 
-    /** The replication of a keyspace, if it exists: a number for each data centre. */
-    private Optional<Map<String, String>> replication(String keyspace) {
-        return Optional.ofNullable(session.execute(REPLICATION, keyspace).one())
-                .map(row -> row.getMap("replication", String.class, String.class));
-    }
-
-    /**
-     * A node with periodic syncs forgets up to ten seconds of what it acknowledged when its machine
-     * loses power. If another replica was down in that time, those that are left are a majority
-     * that does not know the last commits, and replaces them.
-     */
-    static void checkSync(String node, String sync, int replicas) {
-        if (!sync.equalsIgnoreCase("periodic")) {
-            return;
-        }
-        if (replicas > 1) {
-            throw new UnusableStoreException(
-                    "Cassandra node %s has commitlog_sync: periodic, so a power cut can lose acknowledged mail: set commitlog_sync: batch in its cassandra.yaml and restart it"
-                            .formatted(node));
-        }
-        log.atWarn()
-                .addKeyValue("node", node)
-                .log("Cassandra node has commitlog_sync: periodic; set group or batch");
-    }
-
-    static void checkVersion(String node, @Nullable Version version) {
-        boolean isFit =
-                version != null
-                        && version.compareTo(OLDEST_4) >= 0
-                        && (version.getMajor() < 5 || version.compareTo(OLDEST_5) >= 0);
-        if (!isFit) {
-            throw new UnusableStoreException(
-                    "Cassandra node %s is version %s: upgrade it to 4.1.6, 5.0 or later. Only Apache Cassandra works; ScyllaDB and Amazon Keyspaces, which report 3.x, do not"
-                            .formatted(node, version));
-        }
+    private Optional<Row> keyspace(String name) {
+        return Optional.ofNullable(session.execute(KEYSPACE, name).one());
     }
 
     static void checkPaxos(String node, String variant) {
@@ -230,8 +268,8 @@ final class StartupChecks {
     }
 
     /**
-     * Reads a node's settings; absent if it does not answer, so that a node that is down does not
-     * prevent the start.
+     * Reads a node's settings and its {@code release}; absent if it does not answer, so that a node
+     * that is down does not prevent the start.
      */
     private Optional<Map<String, String>> settings(Node node) {
         try {
@@ -241,6 +279,8 @@ final class StartupChecks {
                         String.valueOf(row.getString("name")),
                         String.valueOf(row.getString("value")));
             }
+            Row local = session.execute(SimpleStatement.newInstance(RELEASE).setNode(node)).one();
+            settings.put("release", Columns.text(Objects.requireNonNull(local), "release_version"));
             return Optional.of(settings);
         } catch (AllNodesFailedException | DriverTimeoutException e) {
             log.atDebug()

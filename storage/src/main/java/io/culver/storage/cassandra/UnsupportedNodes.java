@@ -8,6 +8,8 @@ import com.datastax.oss.driver.api.core.metadata.NodeStateListenerBase;
 import com.datastax.oss.driver.api.core.session.Session;
 import io.culver.storage.UnusableStoreException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -16,10 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds nodes that {@link StartupChecks} rejects, when they come up while the service runs: nodes
- * that were down at startup, are new, or were restarted with other settings. Also finds periodic
- * syncs, with which services of earlier versions started. The nodes take part in commits and cannot
- * be avoided, so the service continues, logs an error and counts them in a metric.
+ * Finds nodes that have faults, or that {@link StartupChecks} rejects, while the service runs: at
+ * its start, and whenever a node comes up. The nodes take part in commits and cannot be avoided, so
+ * the service continues, logs an error and counts them in a metric.
  */
 final class UnsupportedNodes extends NodeStateListenerBase {
     /** Attempts to check a node that is up but does not answer yet. */
@@ -78,21 +79,20 @@ final class UnsupportedNodes extends NodeStateListenerBase {
             LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
         }
         StartupChecks.warnUnchecked(node);
+        // A faulty release is most dangerous while it is too busy to answer.
+        Optional.ofNullable(checks)
+                .map(it -> it.faultsOfSilent(node))
+                .filter(it -> !it.isEmpty())
+                .ifPresent(it -> note(node, it));
     }
 
     private boolean tryCheck(Node node, StartupChecks ready) {
         try {
-            boolean isChecked = ready.checkNode(node);
-            if (isChecked) {
-                unsupported.remove(node);
-            }
-            return isChecked;
+            Optional<List<String>> faults = ready.faultsOf(node);
+            faults.ifPresent(it -> note(node, it));
+            return faults.isPresent();
         } catch (UnusableStoreException unusable) {
-            unsupported.add(node);
-            log.atError()
-                    .addKeyValue("node", node.getEndPoint())
-                    .setCause(unusable)
-                    .log("Cassandra node does not meet the requirements");
+            note(node, List.of(String.valueOf(unusable.getMessage())));
             return true;
         } catch (DriverException | IllegalStateException e) {
             // The node refused the request, or the session was closed.
@@ -102,6 +102,18 @@ final class UnsupportedNodes extends NodeStateListenerBase {
                     .log("Cassandra node could not be checked yet");
             return false;
         }
+    }
+
+    private void note(Node node, List<String> faults) {
+        if (faults.isEmpty()) {
+            unsupported.remove(node);
+            return;
+        }
+        unsupported.add(node);
+        log.atError()
+                .addKeyValue("node", node.getEndPoint())
+                .addKeyValue("reason", String.join(". ", faults))
+                .log("Cassandra node does not meet the requirements");
     }
 
     @Override

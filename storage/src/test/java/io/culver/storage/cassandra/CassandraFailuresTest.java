@@ -36,6 +36,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -147,15 +148,30 @@ class CassandraFailuresTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4.1.6", "4.1.9", "5.0-rc1", "5.0.0", "5.0.9", "5.1.0"})
-    void acceptsVersionsWithoutCassandra19617(String version) {
-        assertDoesNotThrow(() -> StartupChecks.checkVersion("n", Version.parse(version)));
+    @ValueSource(strings = {"4.1.12", "4.1.20", "5.0.9", "5.0.10", "5.1.0", "6.0-alpha2", "6.0.0"})
+    void acceptsSoundReleases(String version) {
+        assertEquals(List.of(), faults(version, "batch", AcceptedRisks.NONE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4.1.6", "4.1.11", "5.0-rc1", "5.0.0", "5.0.4", "5.0.8", "6.0-alpha1"})
+    void findsFaultyReleasesWhateverIsAccepted(String version) {
+        assertEquals(
+                List.of(
+                        "Cassandra node n is version %s, which can lose acknowledged mail: upgrade it to 4.1.12, 5.0.9 or later"
+                                .formatted(Version.parse(version))),
+                faults(version, "batch", new AcceptedRisks(true, true)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"3.11.17", "4.0.13", "4.1.5", "5.0-beta1", "5.0-alpha2"})
     void refusesOlderVersions(String version) {
-        refused(() -> StartupChecks.checkVersion("n", Version.parse(version)), "upgrade");
+        refused(() -> Releases.requireUsable("n", Version.parse(version)), "upgrade");
+    }
+
+    private static List<String> faults(String version, String sync, AcceptedRisks risks) {
+        Version usable = Releases.requireUsable("n", Version.parse(version));
+        return StartupChecks.faultsOf("n", usable, Map.of("commitlog_sync", sync), risks);
     }
 
     @Test
@@ -164,12 +180,13 @@ class CassandraFailuresTest {
         refused(() -> StartupChecks.checkPaxos("n", "v1"), "set paxos_variant: v2");
     }
 
-    /** With one replica, a power cut loses the same either way. */
     @Test
-    void refusesPeriodicSyncsOfSeveralReplicas() {
-        assertDoesNotThrow(() -> StartupChecks.checkSync("n", "batch", 3));
-        assertDoesNotThrow(() -> StartupChecks.checkSync("n", "periodic", 1));
-        refused(() -> StartupChecks.checkSync("n", "periodic", 3), "set commitlog_sync: batch");
+    void findsPeriodicSyncsUnlessTheyAreAccepted() {
+        String fault = faults("5.0.9", "periodic", AcceptedRisks.NONE).getFirst();
+
+        assertTrue(fault.contains("set commitlog_sync: batch"), fault);
+        assertEquals(List.of(), faults("5.0.9", "group", AcceptedRisks.NONE));
+        assertEquals(List.of(), faults("5.0.9", "periodic", new AcceptedRisks(false, true)));
     }
 
     @Test

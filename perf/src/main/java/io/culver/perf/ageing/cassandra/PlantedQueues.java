@@ -11,6 +11,8 @@ import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.perf.server.CqlProxy;
+import io.culver.storage.cassandra.AcceptedRisks;
+import io.culver.storage.cassandra.CassandraAccess;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
@@ -42,7 +44,8 @@ public final class PlantedQueues implements AutoCloseable {
         store =
                 CassandraStore.open(
                         CassandraConfig.of(List.of(proxy.address()), "datacenter1")
-                                .withKeyspace(keyspace, 1),
+                                .withKeyspace(keyspace, 1)
+                                .with(CassandraAccess.OPEN, new AcceptedRisks(false, true)),
                         OpenTelemetry.noop(),
                         new SimpleMeterRegistry());
     }
