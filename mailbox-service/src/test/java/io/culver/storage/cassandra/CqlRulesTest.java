@@ -152,6 +152,19 @@ class CqlRulesTest {
         }
     }
 
+    /** The probes in {@code CqlClient} and {@code NodeProbes} only measure times. */
+    @Test
+    void onlyClassesThatCheckAnswersSendStatements() throws IOException {
+        Pattern sending = Pattern.compile("session\\s*\\.(execute|prepare)");
+        List<String> senders = new ArrayList<>();
+        for (Path file : sources()) {
+            if (sending.matcher(Files.readString(file)).find()) {
+                senders.add(String.valueOf(file.getFileName()));
+            }
+        }
+        assertEquals(List.of("Answers.java", "CqlClient.java", "NodeProbes.java"), senders);
+    }
+
     @Test
     void eachTableIsWrittenAlwaysOrNeverConditionally() {
         for (Statement statement : statements) {

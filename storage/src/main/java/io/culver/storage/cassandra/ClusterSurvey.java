@@ -116,7 +116,7 @@ public final class ClusterSurvey implements AutoCloseable {
     }
 
     private Row local() {
-        return read(() -> Objects.requireNonNull(session.execute(LOCAL).one()));
+        return read(() -> Objects.requireNonNull(Answers.execute(session, LOCAL).one()));
     }
 
     /** All nodes of the data centre, by address. Fails, and names the node, if one is down. */
@@ -145,7 +145,9 @@ public final class ClusterSurvey implements AutoCloseable {
                         .orElseThrow()
                         .getHostAddress();
         try {
-            Row row = session.execute(SimpleStatement.newInstance(DIRECTORIES).setNode(node)).one();
+            Row row =
+                    Answers.execute(session, SimpleStatement.newInstance(DIRECTORIES).setNode(node))
+                            .one();
             return new Member(
                     id(node), address, paths(Columns.text(Objects.requireNonNull(row), "value")));
         } catch (AllNodesFailedException | DriverTimeoutException e) {
@@ -168,7 +170,7 @@ public final class ClusterSurvey implements AutoCloseable {
     /** The ids of the keyspace's tables, by name; none if there is no such keyspace. */
     public Map<String, UUID> tables() {
         Map<String, UUID> tables = new TreeMap<>();
-        for (Row row : read(() -> session.execute(TABLES, config.keyspace()).all())) {
+        for (Row row : read(() -> Answers.execute(session, TABLES, config.keyspace()).all())) {
             tables.put(Columns.text(row, "table_name"), Columns.uuid(row, "id"));
         }
         return tables;
@@ -193,14 +195,15 @@ public final class ClusterSurvey implements AutoCloseable {
             return Optional.empty();
         }
         String select = new Keyspace(config.keyspace()).qualify(REGISTRY_ROW);
-        return read(() -> Optional.ofNullable(session.execute(select, section, name).one()))
+        return read(() ->
+                        Optional.ofNullable(Answers.execute(session, select, section, name).one()))
                 .map(it -> Columns.octets(it, "value"));
     }
 
     /** The {@code gc_grace_seconds} of the keyspace's tables, by name. */
     private Map<String, Integer> graceSeconds() {
         Map<String, Integer> tables = new TreeMap<>();
-        for (Row row : read(() -> session.execute(TABLES, config.keyspace()).all())) {
+        for (Row row : read(() -> Answers.execute(session, TABLES, config.keyspace()).all())) {
             tables.put(Columns.text(row, "table_name"), row.getInt("gc_grace_seconds"));
         }
         return tables;

@@ -137,7 +137,9 @@ public final class CqlClient implements AutoCloseable {
      */
     public String readStoreId() {
         String keyspace = session.getKeyspace().orElseThrow().asInternal();
-        Row table = Objects.requireNonNull(session.execute(LOG_TABLE, keyspace).one(), LOG_TABLE);
+        Row table =
+                Objects.requireNonNull(
+                        Answers.execute(session, LOG_TABLE, keyspace).one(), LOG_TABLE);
         return "the keyspace %s (%s)".formatted(keyspace, table.getUuid("id"));
     }
 
@@ -171,7 +173,7 @@ public final class CqlClient implements AutoCloseable {
     }
 
     public PreparedStatement prepare(String cql) {
-        return session.prepare(cql);
+        return Answers.prepare(session, cql);
     }
 
     public Optional<Row> row(Statement<?> statement) {
@@ -268,8 +270,9 @@ public final class CqlClient implements AutoCloseable {
 
     /**
      * Executes a conditional write that has a {@link WriteDeadline}. Under a {@link WritePermit},
-     * it takes effect within {@link WriteDeadline#WINDOW} or never. The deadline is by the clock of
-     * the coordinator, so no other clock matters.
+     * it begins within {@link WriteDeadline#WINDOW} or never. One that has begun can be completed
+     * later, by a serial read or a repair, but not after a later write of its partition. The
+     * deadline is by the clock of the coordinator, so no other clock matters.
      */
     public CasOutcome conditionallyInTime(BoundStatement write) {
         if (WritePermit.current().equals(WritePermit.NONE)) {
@@ -383,6 +386,9 @@ public final class CqlClient implements AutoCloseable {
                     .log("Cassandra refuses a statement");
             return;
         }
+        if (cause instanceof WrongAnswerException) {
+            return; // logged where it was found
+        }
         long now = System.nanoTime();
         long last = warned.get();
         if (now - last >= BETWEEN_WARNINGS.toNanos() && warned.compareAndSet(last, now)) {
@@ -392,10 +398,19 @@ public final class CqlClient implements AutoCloseable {
         }
     }
 
+    /** An answer that does not fit its statement fails like one that has never arrived. */
     private static AsyncResultSet await(CompletionStage<AsyncResultSet> answer, Duration patience)
             throws ExecutionException, TimeoutException {
         try {
-            return answer.toCompletableFuture().get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            AsyncResultSet page =
+                    answer.toCompletableFuture().get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            Answers.requireFit(page);
+            return page;
+        } catch (WrongAnswerException wrong) {
+            log.atWarn()
+                    .addKeyValue("reason", wrong.getMessage())
+                    .log("Cassandra has sent the answer of another statement; check its release");
+            throw new ExecutionException(wrong);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new TimeoutException("interrupted");

@@ -47,12 +47,13 @@ final class HomeTable {
      * Afterwards the local replicas are enough, because the row does not change.
      */
     String findOrClaim(String datacenter) {
-        Row home = session.execute(statement(SELECT)).one();
+        Row home = Answers.execute(session, statement(SELECT)).one();
         if (home != null) {
             return Columns.text(home, "datacenter");
         }
         ResultSet claim =
-                session.execute(
+                Answers.execute(
+                        session,
                         statement(INSERT, datacenter)
                                 .setConsistencyLevel(ConsistencyLevel.QUORUM)
                                 .setSerialConsistencyLevel(ConsistencyLevel.SERIAL));
@@ -63,10 +64,10 @@ final class HomeTable {
 
     /** Returns the id of the store, which gets one if it has none yet. */
     UUID findOrCreateId() {
-        Row stored = session.execute(statement(SELECT_ID)).one();
+        Row stored = Answers.execute(session, statement(SELECT_ID)).one();
         if (stored == null) {
             UUID id = UUID.randomUUID();
-            ResultSet claim = session.execute(statement(INSERT_ID, id.toString()));
+            ResultSet claim = Answers.execute(session, statement(INSERT_ID, id.toString()));
             if (claim.wasApplied()) {
                 return id;
             }

@@ -98,7 +98,7 @@ final class MailCompaction implements Compaction {
     @CanIgnoreReturnValue
     private List<Row> run(SimpleStatement statement) {
         try {
-            return session.execute(statement.setTimeout(SchemaVersionTable.TIMEOUT)).all();
+            return Answers.execute(session, statement.setTimeout(SchemaVersionTable.TIMEOUT)).all();
         } catch (RuntimeException failure) {
             // The session with telemetry is a proxy, which wraps the driver's exceptions.
             for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -72,7 +72,8 @@ final class SchemaAgreement {
     }
 
     private ResultSet ask(Node node, String cql) {
-        return session.execute(
+        return Answers.execute(
+                session,
                 SimpleStatement.newInstance(cql)
                         .setNode(node)
                         .setTimeout(SchemaVersionTable.TIMEOUT));

@@ -228,7 +228,7 @@ final class SchemaMigrator {
      * An existing keyspace must not be created again: that needs a right which Culver may not have.
      */
     private boolean hasKeyspace() {
-        return session.execute(KEYSPACE, config.keyspace()).one() != null;
+        return Answers.execute(session, KEYSPACE, config.keyspace()).one() != null;
     }
 
     private void upgradeTo(int version, String file) {
@@ -292,7 +292,8 @@ final class SchemaMigrator {
 
     private void run(String cql) {
         agreement.changedBy(
-                session.execute(
+                Answers.execute(
+                        session,
                         SimpleStatement.newInstance(cql).setTimeout(SchemaVersionTable.TIMEOUT)));
     }
 

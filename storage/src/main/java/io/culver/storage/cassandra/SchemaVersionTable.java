@@ -73,7 +73,7 @@ final class SchemaVersionTable {
     }
 
     Optional<Work> find(int version) {
-        return Optional.ofNullable(session.execute(select(keyspace, version)).one())
+        return Optional.ofNullable(Answers.execute(session, select(keyspace, version)).one())
                 .map(SchemaVersionTable::work);
     }
 
@@ -119,7 +119,8 @@ final class SchemaVersionTable {
     }
 
     private ResultSet run(String cql, Object... values) {
-        return session.execute(
+        return Answers.execute(
+                session,
                 SimpleStatement.newInstance(keyspace.qualify(cql), values).setTimeout(TIMEOUT));
     }
 

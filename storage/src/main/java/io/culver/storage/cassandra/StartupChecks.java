@@ -211,7 +211,7 @@ final class StartupChecks {
     }
 
     private Optional<Row> keyspace(String name) {
-        return Optional.ofNullable(session.execute(KEYSPACE, name).one());
+        return Optional.ofNullable(Answers.execute(session, KEYSPACE, name).one());
     }
 
     static void checkPaxos(String node, String variant) {
@@ -231,7 +231,7 @@ final class StartupChecks {
     }
 
     void checkTables() {
-        for (Row row : session.execute(READ_REPAIR, config.keyspace())) {
+        for (Row row : Answers.execute(session, READ_REPAIR, config.keyspace())) {
             checkReadRepair(
                     config.keyspace(),
                     String.valueOf(row.getString("table_name")),
@@ -274,12 +274,15 @@ final class StartupChecks {
     private Optional<Map<String, String>> settings(Node node) {
         try {
             Map<String, String> settings = new HashMap<>();
-            for (Row row : session.execute(SimpleStatement.newInstance(SETTINGS).setNode(node))) {
+            for (Row row :
+                    Answers.execute(session, SimpleStatement.newInstance(SETTINGS).setNode(node))) {
                 settings.put(
                         String.valueOf(row.getString("name")),
                         String.valueOf(row.getString("value")));
             }
-            Row local = session.execute(SimpleStatement.newInstance(RELEASE).setNode(node)).one();
+            Row local =
+                    Answers.execute(session, SimpleStatement.newInstance(RELEASE).setNode(node))
+                            .one();
             settings.put("release", Columns.text(Objects.requireNonNull(local), "release_version"));
             return Optional.of(settings);
         } catch (AllNodesFailedException | DriverTimeoutException e) {
