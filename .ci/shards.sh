@@ -7,6 +7,9 @@ plan=$results/plan
 # What a resumed run takes over: the seed, and the names of the shards and classes.
 request=$results/request
 
+# The shard whose Cassandra nodes have the settings of cassandra_latest.yaml.
+latest_shard=10
+
 refuse() {
     echo "$0: $1" >&2
     exit 2
@@ -39,6 +42,11 @@ proofs_of() {
     without_comments .ci/shards | awk -v names=" $* " '
         { short = $4; sub(/.*\./, "", short) }
         index(names, " " $1 " ") || index(names, " " $4 " ") || index(names, " " short " ")'
+}
+
+# uses_latest CLASS: prints whether its Cassandra nodes have those settings.
+uses_latest() {
+    [[ $(proofs_of "$1") == "$latest_shard "* ]] && echo true || echo false
 }
 
 # Prints the shard that has waited longest, which is the first in .ci/passed. A machine for CI cannot commit that file,

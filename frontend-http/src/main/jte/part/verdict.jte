@@ -14,6 +14,9 @@
             @if(it.passedOver())${t.say("cluster.passed-over")}@endif
         </div>
     @endfor
+    @for(var it : health.risks())
+        <div>${t.say(Words.key("cluster.risk", it.kind()), it.name())}</div>
+    @endfor
     @for(var it : health.faults())
         <div>
             ${t.say("cluster.shortfall", it.part(), it.present(), it.expected())}

@@ -39,6 +39,13 @@ class CassandraReleasesTest {
         }
     }
 
+    @Test
+    void backupsAreProvedWithTheSettingsThatTheExampleGets() throws IOException {
+        String shard = find(".ci/shards.sh", "latest_shard=(\\d+)").getFirst();
+
+        assertNames(shard, ".ci/shards", "(?m)^(\\w+) .*\\.CassandraBackupIT$");
+    }
+
     private static void assertNames(String release, String file, String pattern)
             throws IOException {
         find(file, pattern).forEach(it -> assertEquals(release, it, file));

@@ -15,7 +15,12 @@ import java.util.UUID;
  * @param randomId of a keyspace, whose {@code id} may be that of another one
  */
 public record StoreLayout(
-        Kind kind, String id, List<Node> nodes, Optional<Duration> delay, Optional<UUID> randomId) {
+        Kind kind,
+        String id,
+        List<Node> nodes,
+        Optional<Duration> delay,
+        Optional<UUID> randomId,
+        List<StoreRisk> risks) {
     public enum Kind {
         MEMORY,
         EMBEDDED,
@@ -39,10 +44,11 @@ public record StoreLayout(
 
     /** A store that is not probed. */
     public StoreLayout(Kind kind, String id, List<Node> nodes) {
-        this(kind, id, nodes, Optional.empty(), Optional.empty());
+        this(kind, id, nodes, Optional.empty(), Optional.empty(), List.of());
     }
 
     public StoreLayout {
         nodes = List.copyOf(nodes);
+        risks = List.copyOf(risks);
     }
 }

@@ -215,6 +215,11 @@ class CassandraBackupIT {
         assertTrue(said.contains("backing up the keyspace culver\n"), said);
         assertFalse(said.contains(" of 0 MiB"), said);
         assertFalse(said.contains("RejectedExecutionException"), said);
+        try (Stream<Path> files = Files.walk(folder.resolve("backup/today"))) {
+            assertEquals(
+                    Boolean.getBoolean("culver.cassandra.latest"),
+                    files.anyMatch(it -> it.toString().matches(".*_\\w+-bti-Data\\.db")));
+        }
         refuses("exists already", documented(TAKE));
         said = run(documented("sh backup.sh"));
         assertTrue(said.contains("by-hand is whole"), said);

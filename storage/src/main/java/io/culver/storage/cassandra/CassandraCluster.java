@@ -2,6 +2,7 @@ package io.culver.storage.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
+import io.culver.storage.StoreRisk;
 import io.culver.storage.UnreachableStoreException;
 import io.culver.storage.UnusableStoreException;
 import io.micrometer.core.instrument.Gauge;
@@ -9,9 +10,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.instrumentation.cassandra.v4_4.CassandraTelemetry;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Opens Culver's keyspace in a Cassandra cluster. */
 public final class CassandraCluster {
@@ -73,7 +77,12 @@ public final class CassandraCluster {
         CqlSession session =
                 CassandraTelemetry.create(telemetry).wrap(connector.connectToKeyspace(unsupported));
         try {
-            T store = tables.apply(new CqlClient(session, config.requestTimeout()));
+            var racks = new VitalRacks(session, config);
+            Supplier<List<StoreRisk>> risks =
+                    () ->
+                            Stream.concat(unsupported.risks().stream(), racks.find().stream())
+                                    .toList();
+            T store = tables.apply(new CqlClient(session, config.requestTimeout(), risks));
             Gauge.builder("culver_cassandra_unfit_nodes", unsupported, UnsupportedNodes::count)
                     .strongReference(true)
                     .register(meters);

@@ -20,6 +20,7 @@ import io.culver.model.Neighbour;
 import io.culver.storage.Compaction;
 import io.culver.storage.StorageLimit;
 import io.culver.storage.StoreLayout;
+import io.culver.storage.StoreRisk;
 import io.culver.storage.WritePermit;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,11 +68,17 @@ public final class CqlClient implements AutoCloseable {
     private final CqlSession session;
     private final UnresponsiveNodesLast nodes;
     private final Duration deadline;
+    private final Supplier<List<StoreRisk>> risks;
     private final SlowCluster slow = new SlowCluster(System::nanoTime, this::probe);
 
     private volatile Optional<NodeProbes> probes = Optional.empty();
 
     public CqlClient(CqlSession session, Duration requestTimeout) {
+        this(session, requestTimeout, List::of);
+    }
+
+    CqlClient(CqlSession session, Duration requestTimeout, Supplier<List<StoreRisk>> risks) {
+        this.risks = risks;
         this.session = session;
         this.nodes = UnresponsiveNodesLast.of(session);
         this.deadline = requestTimeout.plus(SLACK);
@@ -128,7 +136,8 @@ public final class CqlClient implements AutoCloseable {
                 storeId,
                 session.getMetadata().getNodes().values().stream().map(this::describe).toList(),
                 probes.map(NodeProbes::storeDelay),
-                Optional.of(randomId));
+                Optional.of(randomId),
+                risks.get());
     }
 
     /**
@@ -152,15 +161,17 @@ public final class CqlClient implements AutoCloseable {
         return new HomeTable(session, keyspace).findOrCreateId();
     }
 
+    static String addressOf(Node node) {
+        return node.getEndPoint().resolve() instanceof InetSocketAddress it
+                ? it.getHostString() + ":" + it.getPort()
+                : node.getEndPoint().toString();
+    }
+
     private StoreLayout.Node describe(Node node) {
-        String address =
-                node.getEndPoint().resolve() instanceof InetSocketAddress it
-                        ? it.getHostString() + ":" + it.getPort()
-                        : node.getEndPoint().toString();
         boolean isDown =
                 node.getState() == NodeState.DOWN || node.getState() == NodeState.FORCED_DOWN;
         return new StoreLayout.Node(
-                address,
+                addressOf(node),
                 Objects.toString(node.getDatacenter(), ""),
                 Objects.toString(node.getRack(), ""),
                 !isDown,

@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
 import com.datastax.oss.driver.api.core.metadata.NodeStateListenerBase;
 import com.datastax.oss.driver.api.core.session.Session;
+import io.culver.storage.StoreRisk;
 import io.culver.storage.UnusableStoreException;
 import java.time.Duration;
 import java.util.List;
@@ -41,9 +42,18 @@ final class UnsupportedNodes extends NodeStateListenerBase {
         this.config = config;
     }
 
-    /** The number of unsupported nodes that are up. Those that are down do no harm. */
+    /** The unsupported nodes that are up. Those that are down do no harm. */
+    List<StoreRisk> risks() {
+        return unsupported.stream()
+                .filter(UnsupportedNodes::isUp)
+                .map(CqlClient::addressOf)
+                .sorted()
+                .map(it -> new StoreRisk(StoreRisk.Kind.UNFIT_NODE, it))
+                .toList();
+    }
+
     int count() {
-        return (int) unsupported.stream().filter(UnsupportedNodes::isUp).count();
+        return risks().size();
     }
 
     private static boolean isUp(Node node) {

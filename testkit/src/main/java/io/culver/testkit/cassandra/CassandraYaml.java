@@ -1,5 +1,6 @@
 package io.culver.testkit.cassandra;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,12 +63,37 @@ record CassandraYaml(
             cas_contention_timeout: 5s
             """;
 
+    /** The system property that gives all nodes the settings {@link #LATEST}. */
+    private static final String USES_LATEST = "culver.cassandra.latest";
+
+    /**
+     * What Cassandra's {@code cassandra_latest.yaml} changes about storage. K8ssandra begins with
+     * that file, so its users have BTI files with UUIDs in their names.
+     */
+    private static final Map<String, String> LATEST =
+            Map.of(
+                    "sstable", "{selected_format: bti}",
+                    "uuid_sstable_identifiers_enabled", "true",
+                    "storage_compatibility_mode", "NONE",
+                    "memtable",
+                            "{configurations: {trie: {class_name: TrieMemtable}, default: {inherits: trie}}}",
+                    "memtable_allocation_type", "offheap_objects",
+                    "commitlog_disk_access_mode", "auto",
+                    "default_compaction",
+                            "{class_name: UnifiedCompactionStrategy, parameters: {scaling_parameters: T4}}",
+                    "column_index_size", "4KiB",
+                    "key_cache_size", "0MiB",
+                    "trickle_fsync", "true");
+
     String text() {
+        Map<String, String> changed =
+                new HashMap<>(Boolean.getBoolean(USES_LATEST) ? LATEST : Map.of());
+        changed.putAll(others);
         Stream<String> usual =
                 usual().lines()
-                        .filter(line -> !others.containsKey(line.substring(0, nameLength(line))));
+                        .filter(line -> !changed.containsKey(line.substring(0, nameLength(line))));
         Stream<String> more =
-                others.entrySet().stream().map(it -> it.getKey() + ": " + it.getValue());
+                changed.entrySet().stream().map(it -> it.getKey() + ": " + it.getValue());
         return Stream.concat(usual, more).collect(Collectors.joining("\n", "", "\n"));
     }
 

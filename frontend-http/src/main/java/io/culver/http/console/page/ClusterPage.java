@@ -41,6 +41,8 @@ final class ClusterPage {
     }
 
     static boolean isWell(ClusterState cluster) {
-        return cluster.health().faults().isEmpty() && cluster.health().symptoms().isEmpty();
+        return cluster.health().faults().isEmpty()
+                && cluster.health().symptoms().isEmpty()
+                && cluster.health().risks().isEmpty();
     }
 }

@@ -15,6 +15,7 @@ import io.culver.node.feature.standby.SiteStatus;
 import io.culver.node.feature.standby.link.SiteRole;
 import io.culver.node.frame.grpc.OperationsClient;
 import io.culver.storage.StoreLayout;
+import io.culver.storage.StoreRisk;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -62,7 +63,8 @@ class ClusterPageTest {
                                     1500,
                                     Optional.empty(),
                                     true)),
-                    false);
+                    false,
+                    List.of(new StoreRisk(StoreRisk.Kind.VITAL_RACK, "r1")));
 
     private static String textOf(ClusterState cluster) {
         var client = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
@@ -133,6 +135,7 @@ class ClusterPageTest {
                         "DEGRADED: users are served",
                         "search : 1 of 2",
                         "Lost: search-1",
+                        "The loss of Cassandra rack r1 would stop mail",
                         "mailbox node b:7143 needs 1.5 s to the store",
                         "It is ejected",
                         "lmtp-x connected lmtp",

@@ -32,6 +32,7 @@ import io.culver.node.frame.api.Right;
 import io.culver.node.frame.audit.AccessTrail;
 import io.culver.node.frame.task.TaskState;
 import io.culver.storage.StoreLayout;
+import io.culver.storage.StoreRisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +69,7 @@ class LanguageTest {
                     Map.entry("app-passwords.access", AppPassword.Access.class),
                     Map.entry("by", ChangeAuthor.Kind.class),
                     Map.entry("cluster.node", ClusterState.Readiness.class),
+                    Map.entry("cluster.risk", StoreRisk.Kind.class),
                     Map.entry("cluster.symptom", Symptom.Kind.class),
                     Map.entry("cluster.standby-verdict", Health.Verdict.class),
                     Map.entry("cluster.verdict", Health.Verdict.class),

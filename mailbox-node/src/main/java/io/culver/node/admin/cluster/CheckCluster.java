@@ -30,6 +30,7 @@ public record CheckCluster() implements Operation<ClusterTopic, Health> {
         out.line("%s", health.line());
         health.faults().forEach(it -> out.line("%s", it.line()));
         health.symptoms().forEach(it -> out.line("%s", it.line()));
+        health.riskLines().forEach(it -> out.line("%s", it));
         Map<String, Integer> groups = new TreeMap<>();
         for (Health.RunningProcess it : health.processes()) {
             groups.merge(

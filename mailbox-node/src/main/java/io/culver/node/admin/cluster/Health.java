@@ -1,6 +1,7 @@
 package io.culver.node.admin.cluster;
 
 import io.culver.model.Version;
+import io.culver.storage.StoreRisk;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -15,13 +16,31 @@ import java.util.Set;
  *     all roles
  * @param symptoms what is there, but slow or wrong
  * @param standby whether this site is a standby or a former primary, and so serves no users
+ * @param risks what works, but endangers mail
  */
 public record Health(
         Verdict verdict,
         List<Shortfall> faults,
         List<RunningProcess> processes,
         List<Symptom> symptoms,
-        boolean standby) {
+        boolean standby,
+        List<StoreRisk> risks) {
+    /** A line for each risk. */
+    List<String> riskLines() {
+        return risks.stream().map(Health::line).toList();
+    }
+
+    private static String line(StoreRisk risk) {
+        String line =
+                switch (risk.kind()) {
+                    case UNFIT_NODE ->
+                            "cassandra node %s: its release or a setting can lose mail; the log says which";
+                    case VITAL_RACK ->
+                            "cassandra rack %s: its loss would stop mail; use three replicas in three racks";
+                };
+        return line.formatted(risk.name());
+    }
+
     /** The verdict, with its meaning here. */
     String line() {
         String role =

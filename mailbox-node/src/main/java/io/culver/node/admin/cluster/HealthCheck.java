@@ -11,6 +11,7 @@ import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.storage.StoreLayout;
+import io.culver.storage.StoreRisk;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -124,22 +125,24 @@ public final class HealthCheck {
                 .forEach(faults::add);
         faults.sort(Comparator.comparing(it -> !isOutage(it)));
         List<Symptom> found = symptoms.find();
+        List<StoreRisk> risks = layout.get().risks();
         return new Health(
-                verdict(faults, found, isDoubtful && !hasTooOld),
+                verdict(faults, found.isEmpty() && risks.isEmpty(), isDoubtful && !hasTooOld),
                 faults,
                 roster.map(HealthCheck::processes).orElse(List.of()),
                 found,
-                isStandby.getAsBoolean());
+                isStandby.getAsBoolean(),
+                risks);
     }
 
-    private Verdict verdict(List<Shortfall> faults, List<Symptom> found, boolean isDoubtful) {
+    private Verdict verdict(List<Shortfall> faults, boolean isSound, boolean isDoubtful) {
         if (faults.stream().anyMatch(this::isOutage)) {
             return Verdict.DOWN;
         }
         if (isDoubtful) {
             return Verdict.UNKNOWN;
         }
-        return faults.isEmpty() && found.isEmpty() ? Verdict.OK : Verdict.DEGRADED;
+        return faults.isEmpty() && isSound ? Verdict.OK : Verdict.DEGRADED;
     }
 
     private static List<RunningProcess> processes(Roster roster) {

@@ -206,6 +206,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
         health.processes().forEach(it -> out.line("%s", it.line()));
         health.faults().forEach(it -> out.line("missing %s", it.line()));
         health.symptoms().forEach(it -> out.line("unwell %s", it.line()));
+        health.riskLines().forEach(it -> out.line("risk %s", it));
     }
 
     /** In lines of their own, as programs read the others. */

@@ -4,18 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.culver.mailbox.handover.Roster;
-import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.Version;
 import io.culver.node.admin.cluster.Health.Verdict;
 import io.culver.node.frame.api.Sensors;
 import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.routing.Nodes;
+import io.culver.storage.StoreLayout;
+import io.culver.storage.StoreRisk;
 import io.culver.testkit.ManualClock;
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,7 @@ class HealthCheckTest {
     private final ManagedChannel channel = InProcessChannelBuilder.forName("unused").build();
     private final Nodes one = Nodes.one(channel);
     private final AtomicBoolean responds = new AtomicBoolean(true);
+    private final List<StoreRisk> risks = new ArrayList<>();
     private final Surroundings process =
             new Surroundings(
                     Path.of(""),
@@ -42,17 +45,16 @@ class HealthCheckTest {
                     new Sensors(Optional.of(roster), Optional.empty(), () -> expected, List::of));
     private final HealthCheck check =
             new HealthCheck(
-                    new Symptoms(
-                            process,
-                            MemoryStore.open().layout(),
-                            List::of,
-                            () -> false,
-                            List::of,
-                            List::of),
+                    new Symptoms(process, this::layout, List::of, () -> false, List::of, List::of),
                     new StoreWatch(responds::get, Runnable::run, clock),
                     () -> false,
                     () -> false,
                     clock);
+
+    private StoreLayout layout() {
+        return new StoreLayout(
+                StoreLayout.Kind.MEMORY, "", List.of(), Optional.empty(), Optional.empty(), risks);
+    }
 
     private static Roster.Member member(String role, String name) {
         return new Roster.Member(role, name, name, Optional.of(Version.OWN));
@@ -87,6 +89,19 @@ class HealthCheckTest {
         assertSays(Verdict.DEGRADED, "lmtp: 1 of 2 since " + time + "; lost: second");
         roster.leave("lmtp");
         assertSays(Verdict.DOWN, "lmtp: 0 of 1 since " + time + "; lost: second");
+    }
+
+    @Test
+    void aRiskOfTheStoreDegradesAndIsNamed() {
+        risks.add(new StoreRisk(StoreRisk.Kind.UNFIT_NODE, "c1:9042"));
+        risks.add(new StoreRisk(StoreRisk.Kind.VITAL_RACK, "west"));
+
+        assertSays(Verdict.DEGRADED);
+        assertEquals(
+                List.of(
+                        "cassandra node c1:9042: its release or a setting can lose mail; the log says which",
+                        "cassandra rack west: its loss would stop mail; use three replicas in three racks"),
+                check.now().riskLines());
     }
 
     @Test
