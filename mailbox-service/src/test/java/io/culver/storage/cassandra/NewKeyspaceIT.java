@@ -161,8 +161,9 @@ class NewKeyspaceIT {
 
     private static String replicasOf(CassandraConfig config) {
         String select =
-                "SELECT replication FROM system_schema.keyspaces WHERE keyspace_name = '%s'";
-        Row keyspace = run(config, select.formatted(config.keyspace())).getFirst();
+                "SELECT replication FROM system_schema.keyspaces WHERE keyspace_name = '%s'"
+                        .formatted(config.keyspace());
+        Row keyspace = run(config, select).getFirst();
         return String.valueOf(
                 Objects.requireNonNull(keyspace.getMap(0, String.class, String.class))
                         .get("datacenter1"));

@@ -64,8 +64,8 @@ final class Answers {
      */
     static PreparedStatement prepare(CqlSession session, String cql) {
         PreparedStatement statement = session.prepare(cql);
-        statement.setResultMetadata(
-                statement.getResultMetadataId(), EmptyColumnDefinitions.INSTANCE);
+        // Version 4 of the protocol sends no id of the metadata, so any will do.
+        statement.setResultMetadata(statement.getId(), EmptyColumnDefinitions.INSTANCE);
         return statement;
     }
 
