@@ -35,7 +35,7 @@ class CassandraReleasesTest {
         String admitted = String.join(", ", find(RELEASES, "SOUND_[45] = parse\\(\"(.*)\""));
 
         for (String page : List.of("README.md", "docs/operating/cassandra.md")) {
-            assertNames(admitted, page, "(4\\.1\\.\\d+, 5[\\d.]+) or later");
+            assertNames(admitted, page, "(4\\.1\\.\\d+, 5[\\d.]+) or newer");
         }
     }
 
