@@ -155,6 +155,7 @@ final class Connector {
                 .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, isFollowingSchema)
                 // Of nodes that do not answer at the start, the store's caller logs one warning.
                 .withBoolean(DefaultDriverOption.CONNECTION_WARN_INIT_ERROR, isFollowingSchema)
+                .withClass(DefaultDriverOption.TIMESTAMP_GENERATOR_CLASS, WriteTimestamps.class)
                 .withClass(DefaultDriverOption.RETRY_POLICY_CLASS, IdempotentRetryPolicy.class)
                 // A closing session has no requests, so there is nothing to wait for.
                 .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)

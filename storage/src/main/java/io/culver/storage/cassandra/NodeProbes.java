@@ -13,13 +13,16 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Probes the Cassandra nodes of this datacenter with small reads. That shows how this process finds
@@ -33,26 +36,38 @@ final class NodeProbes {
             SELECT name AS probe FROM registry WHERE section = ? LIMIT 1
             """;
 
+    private static final String CLOCK =
+            """
+            SELECT toUnixTimestamp(now()) AS probe FROM system.local
+            """;
+
+    /** A later answer says too little about a node's clock. */
+    private static final Duration CLOCK_TIME = Duration.ofSeconds(2);
+
     /** Nodes that are probed in turn in each tick. Those that seem slow are probed in each. */
     private static final int IN_TURN = 4;
 
     private final CqlSession session;
     private final UnresponsiveNodesLast policy;
     private final PreparedStatement read;
+    private final PreparedStatement clock;
     private final Delays store = new Delays();
     private final Map<Node, Delays> nodes = new ConcurrentHashMap<>();
     private final Outliers<Node> outliers = new Outliers<>();
     private int turn;
+    private int clockTurn;
 
     private NodeProbes(CqlSession session) {
         this.session = session;
         policy = UnresponsiveNodesLast.of(session);
         read = session.prepare(READ);
+        clock = session.prepare(CLOCK);
     }
 
     /** Probes until the session is closed. */
     static NodeProbes start(CqlSession session) {
         var probes = new NodeProbes(session);
+        probes.readClocksBeforeFirstWrite();
         var driver = (InternalDriverContext) session.getContext();
         long tick = Slowness.TICK.toMillis();
         // This executor ends with the session.
@@ -82,6 +97,37 @@ final class NodeProbes {
         List<Node> ejected = outliers.tick(delays, session.getMetadata().getNodes().values());
         policy.passOver(Set.copyOf(ejected.subList(0, Math.min(ejected.size(), live.size() / 2))));
         probe(due(live, now));
+        if (!live.isEmpty()) {
+            var _ = readClock(live.get(Math.floorMod(clockTurn++, live.size())), live);
+        }
+    }
+
+    private void readClocksBeforeFirstWrite() {
+        List<Node> live = policy.liveNodes();
+        live.stream()
+                .limit(IN_TURN)
+                .map(it -> readClock(it, live))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    /** Never fails. */
+    private CompletableFuture<Void> readClock(Node node, List<Node> live) {
+        if (!(session.getContext().getTimestampGenerator() instanceof WriteTimestamps timestamps)) {
+            return CompletableFuture.allOf();
+        }
+        long sent = System.nanoTime();
+        Consumer<AsyncResultSet> note =
+                answer -> {
+                    if (System.nanoTime() - sent <= CLOCK_TIME.toNanos()) {
+                        timestamps.saw(node, Objects.requireNonNull(answer.one()).getLong(0));
+                        timestamps.follow(live);
+                    }
+                };
+        return session.executeAsync(clock.bind().setNode(node).setTimeout(CLOCK_TIME))
+                .thenAccept(note)
+                .exceptionally(_ -> null)
+                .toCompletableFuture();
     }
 
     private Set<Node> due(List<Node> live, long now) {
