@@ -9,6 +9,7 @@ import io.culver.jmap.core.RequestRooms;
 import io.culver.jmap.login.SharedLogin;
 import io.culver.jmap.mail.ApiRequest;
 import io.culver.jmap.message.Blobs;
+import io.culver.model.time.Clocks;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -64,14 +65,14 @@ final class BlobUpload implements OctetWriter {
 
     @Override
     public void writeTo(OutputStream out) throws IOException {
-        Instant end = server.clock().instant().plus(JmapLimits.UPLOAD_TIME);
+        Instant end = Clocks.monotonic(server.clock()).instant().plus(JmapLimits.UPLOAD_TIME);
         byte[] piece = new byte[16 << 10];
         for (int count = request.body().read(piece);
                 count >= 0;
                 count = request.body().read(piece)) {
             size += count;
             requireFits(size);
-            if (server.clock().instant().isAfter(end) || !login.use()) {
+            if (Clocks.monotonic(server.clock()).instant().isAfter(end) || !login.use()) {
                 throw new RequestError(408, "The body has taken too long");
             }
             out.write(piece, 0, count);

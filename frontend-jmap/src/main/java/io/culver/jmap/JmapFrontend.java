@@ -18,6 +18,7 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.share.Effort;
 import io.culver.model.sieve.ScriptLanguage;
+import io.culver.model.time.Clocks;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.io.ByteArrayOutputStream;
@@ -208,7 +209,7 @@ public final class JmapFrontend implements Site, AutoCloseable {
     }
 
     private byte[] body(Request request, RequestRooms.Room room) {
-        Instant end = server.clock().instant().plus(JmapLimits.BODY_TIME);
+        Instant end = Clocks.monotonic(server.clock()).instant().plus(JmapLimits.BODY_TIME);
         var body = new ByteArrayOutputStream();
         byte[] piece = new byte[4096];
         try {
@@ -218,7 +219,7 @@ public final class JmapFrontend implements Site, AutoCloseable {
                 if (body.size() + count > JmapLimits.REQUEST_OCTETS) {
                     throw RequestError.limit("maxSizeRequest");
                 }
-                if (server.clock().instant().isAfter(end)) {
+                if (Clocks.monotonic(server.clock()).instant().isAfter(end)) {
                     throw new RequestError(408, "The body has taken too long");
                 }
                 room.take(count);

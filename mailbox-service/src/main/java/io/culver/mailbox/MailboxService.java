@@ -114,6 +114,7 @@ public final class MailboxService implements AutoCloseable {
 
         copy = StoreCopy.of(store, node.clock());
         heartbeat = new Heartbeat(store.accounts().registry(), node.clock());
+        heartbeat.readClocks();
         quotas = new StandardQuotas(store.accounts().registry(), node.clock());
         owners = newOwners(store, outside.map(it -> it.deleting(deleter)).orElse(deleter));
         owners.guard().pauseWhile(copy::mayLackHolds);

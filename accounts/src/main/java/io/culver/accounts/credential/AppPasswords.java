@@ -11,6 +11,7 @@ import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.model.login.AppPassword;
 import io.culver.model.login.LoginClient;
+import io.culver.model.time.Clocks;
 import io.culver.storage.Parallel;
 import java.net.InetAddress;
 import java.time.Clock;
@@ -152,8 +153,11 @@ public final class AppPasswords {
     }
 
     private boolean isWorthRecording(AppPassword password) {
-        Instant recent = clock.instant().minus(AccountLimits.USE_RECORDED_EVERY);
-        return password.lastUse().filter(use -> use.time().isAfter(recent)).isEmpty();
+        return password.lastUse()
+                .filter(use ->
+                        Clocks.isRecent(
+                                use.time(), AccountLimits.USE_RECORDED_EVERY, clock.instant()))
+                .isEmpty();
     }
 
     private void recordUse(AccountId account, AppPassword password, InetAddress client) {

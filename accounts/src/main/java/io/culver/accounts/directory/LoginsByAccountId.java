@@ -18,6 +18,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.login.PastNames;
+import io.culver.model.time.Clocks;
 import io.culver.storage.Parallel;
 import java.time.Clock;
 import java.time.Instant;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -68,7 +68,7 @@ public final class LoginsByAccountId {
                 Caffeine.newBuilder()
                         .maximumSize(RecordedNameLimits.KNOWN_DOMAINS)
                         .expireAfterWrite(RecordedNameLimits.DOMAIN_KEPT)
-                        .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
+                        .ticker(() -> Clocks.ticks(clock))
                         .executor(Runnable::run)
                         .build();
     }

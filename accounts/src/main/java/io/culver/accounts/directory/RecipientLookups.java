@@ -2,6 +2,7 @@ package io.culver.accounts.directory;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -37,7 +38,7 @@ final class RecipientLookups {
     private volatile boolean hasFailed;
 
     RecipientLookups(Clock clock) {
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
     }
 
     /** Runs a lookup. Fails with {@code UNAVAILABLE} if there are too many. */

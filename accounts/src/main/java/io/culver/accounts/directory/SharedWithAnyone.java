@@ -5,6 +5,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class SharedWithAnyone implements SharingRecords {
 
     public SharedWithAnyone(SharingRecords stored, Clock clock) {
         this.stored = stored;
-        this.clock = clock;
+        this.clock = Clocks.neverBack(clock);
     }
 
     private record Cached(List<Owner> owners, Instant read) {

@@ -22,6 +22,7 @@ import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.PastAlarms;
 import io.culver.model.login.PastLogins;
+import io.culver.model.time.Clocks;
 import io.culver.storage.Parallel;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -33,7 +34,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +105,7 @@ public final class LoginHistory {
     }
 
     private Cache<Kind, Repeated> counts(int most, Duration time) {
-        Ticker ticker = () -> TimeUnit.MILLISECONDS.toNanos(clock.millis());
+        Ticker ticker = () -> Clocks.ticks(clock);
         return Caffeine.newBuilder()
                 .maximumSize(most)
                 .expireAfterWrite(time)
@@ -267,7 +267,8 @@ public final class LoginHistory {
                 return; // the account was deleted with its history, while its logins were counted
             }
             List<PastLogins> before = decode(stored, account);
-            List<PastLogins> after = RecentLogins.add(before, logins, clock.instant());
+            Instant now = Clocks.steady(clock).nowFor(LoginHistoryLimits.LOGINS_KEPT);
+            List<PastLogins> after = RecentLogins.add(before, logins, now);
             PastAlarms past = alarms(stored, account);
             List<LoginAlarms.Raised> raised =
                     logins.isSuccess() ? alarms.judge(before, past.last(), logins) : List.of();
@@ -276,9 +277,7 @@ public final class LoginHistory {
                             new UUID(random.nextLong(), random.nextLong()),
                             last(after),
                             LoginHistoryCodec.encode(
-                                    after,
-                                    LoginAlarms.add(past, raised, clock.instant()),
-                                    account));
+                                    after, LoginAlarms.add(past, raised, now), account));
             Runnable written =
                     raised.isEmpty() ? () -> {} : receiver.beforeAlarm(account, past.last());
             try {

@@ -1,6 +1,7 @@
 package io.culver.accounts.history;
 
 import io.culver.model.login.PastLogins;
+import io.culver.model.time.Clocks;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -19,7 +20,7 @@ final class UnrecordedLogins {
     private Instant nextWarning = Instant.MIN;
 
     UnrecordedLogins(Clock clock, MeterRegistry meters) {
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
         total = meters.counter("culver_unrecorded_logins_total");
     }
 

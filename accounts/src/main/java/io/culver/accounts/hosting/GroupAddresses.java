@@ -14,12 +14,12 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.time.Clocks;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Which addresses lead to which groups. The row of an address decides; those by group are for
@@ -170,7 +170,7 @@ public final class GroupAddresses {
                 .maximumWeight(GroupLimits.CACHED)
                 .<DomainName, Set<String>>weigher((_, addresses) -> 1 + addresses.size())
                 .refreshAfterWrite(DomainLimits.UNANNOUNCED)
-                .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
+                .ticker(() -> Clocks.ticks(clock))
                 .executor(Runnable::run)
                 .build(new LastKnown<>(this::in));
     }

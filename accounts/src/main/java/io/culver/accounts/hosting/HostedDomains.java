@@ -292,12 +292,17 @@ public final class HostedDomains {
         }
     }
 
+    private boolean isRecent(Ledger counting) {
+        return Math.abs(clock.millis() - counting.count())
+                <= DomainLimits.ABANDONED_COUNT.toMillis();
+    }
+
     private void settleAbandoned(DomainName domain, Runnable progress) {
-        long recent = clock.instant().minus(DomainLimits.ABANDONED_COUNT).toEpochMilli();
+
         try {
             if (usageUpdates
                             .settleAbandoned(domain)
-                            .filter(it -> it.isCounting() && it.count() < recent)
+                            .filter(it -> it.isCounting() && !isRecent(it))
                             .isPresent()
                     && recount(domain, progress)) {
                 quotas.announceIfUsed();

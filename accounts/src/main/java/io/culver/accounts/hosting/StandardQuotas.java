@@ -12,12 +12,12 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
+import io.culver.model.time.Clocks;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,7 +115,7 @@ public final class StandardQuotas {
     private Caffeine<Object, Object> cache() {
         return Caffeine.newBuilder()
                 .maximumSize(DomainLimits.CACHED_QUOTAS)
-                .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
+                .ticker(() -> Clocks.ticks(clock))
                 .executor(Runnable::run);
     }
 

@@ -10,6 +10,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.login.SessionFilter;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashSet;
@@ -41,7 +42,7 @@ public final class SuspendedDomains {
         this.changes = new ChangeCount(registry, "suspensions");
         this.forms = forms;
         this.endSessions = endSessions;
-        this.clock = clock;
+        this.clock = Clocks.neverBack(clock);
     }
 
     /** Fails with {@code UNAVAILABLE} if this node has never been able to read the domains. */

@@ -4,6 +4,7 @@ import io.culver.accounts.limits.IntentLimits;
 import io.culver.accounts.store.Intent;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.WritePermit;
 import java.time.Clock;
@@ -50,8 +51,8 @@ public final class Claim {
         this.rows = rows;
         this.store = store;
         this.clock = clock;
-        renewed = clock.instant();
-        intent = wanted.claimedBy(attempt, renewed.plus(IntentLimits.ABANDONED));
+        renewed = Clocks.neverBack(clock).instant();
+        intent = wanted.claimedBy(attempt, clock.instant().plus(IntentLimits.ABANDONED));
     }
 
     public Intent intent() {
@@ -78,7 +79,8 @@ public final class Claim {
 
     /** An embedded store has one process, so nobody takes over from an attempt that still runs. */
     private boolean isOlderThan(Duration age) {
-        return store != StoreLayout.Kind.EMBEDDED && !clock.instant().isBefore(renewed.plus(age));
+        return store != StoreLayout.Kind.EMBEDDED
+                && !Clocks.neverBack(clock).instant().isBefore(renewed.plus(age));
     }
 
     /** Also revives a claim that has run out, unless another attempt has taken over. */
@@ -89,8 +91,8 @@ public final class Claim {
     }
 
     private void renew(IntentRows.Stored own) {
-        Instant now = clock.instant();
-        if (state == State.HELD && freeFrom(own, now.plus(IntentLimits.ABANDONED))) {
+        Instant now = Clocks.neverBack(clock).instant();
+        if (state == State.HELD && freeFrom(own, clock.instant().plus(IntentLimits.ABANDONED))) {
             renewed = now;
         }
     }

@@ -8,10 +8,10 @@ import io.culver.model.HeapShare;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.model.Sha256;
+import io.culver.model.time.Clocks;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 
 /**
@@ -26,7 +26,7 @@ public final class VerifiedCredentials {
     private final Cache<Octets, Boolean> verified;
 
     VerifiedCredentials(Clock clock, Duration remembered, HeapShare heap) {
-        Ticker ticker = () -> TimeUnit.MILLISECONDS.toNanos(clock.millis());
+        Ticker ticker = () -> Clocks.ticks(clock);
         verified =
                 Caffeine.newBuilder()
                         .maximumSize(heap.entries(HEAP_PERCENT, ENTRY_OCTETS))

@@ -4,6 +4,7 @@ import io.culver.accounts.store.GrantKey;
 import io.culver.accounts.store.GrantRecords;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,8 +81,7 @@ final class GrantKeys {
     }
 
     private Optional<Pair> fresh() {
-        Instant oldest = clock.instant().minus(AGE);
-        return own.filter(it -> it.created().isAfter(oldest));
+        return own.filter(it -> Clocks.isRecent(it.created(), AGE, clock.instant()));
     }
 
     private Pair renew() {
@@ -133,7 +133,7 @@ final class GrantKeys {
     }
 
     private boolean isOld(Instant created) {
-        return created.isBefore(clock.instant().minus(KEPT));
+        return Clocks.steady(clock).isOlder(created, KEPT);
     }
 
     /** Reads all keys. */

@@ -16,6 +16,7 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.login.Identity;
 import io.culver.model.login.SessionFilter;
+import io.culver.model.time.Clocks;
 import io.culver.storage.Parallel;
 import java.nio.ByteBuffer;
 import java.time.Clock;
@@ -126,7 +127,7 @@ public final class Grants {
         Instant now = clock.instant();
         if (grant.identity().isExpired(now)
                 || isSuspended.test(grant.identity().user())
-                || read.ends().stream().anyMatch(it -> ends(it, grant))) {
+                || read.ends().stream().anyMatch(it -> ends(it, grant) && !isStale(it, now))) {
             return Optional.empty();
         }
         Duration due = Duration.between(now, read.time().plus(SessionEnds.AGE));
@@ -164,6 +165,14 @@ public final class Grants {
         }
     }
 
+    /**
+     * An end that a wrong clock has put in the future would also end all new logins. By now, those
+     * that it was meant for have run out.
+     */
+    private boolean isStale(SessionEnd end, Instant now) {
+        return end.time().isAfter(now) && Clocks.steady(clock).hasPassed(VALIDITY, end.time());
+    }
+
     private static boolean ends(SessionEnd end, Grant grant) {
         SessionFilter ended =
                 end.credential().equals(SessionEnd.ALL)
@@ -185,7 +194,7 @@ public final class Grants {
     /** Deletes the keys of grants that are no longer valid, and the records of their ends. */
     public void deleteOldRecords() {
         keys.deleteOld();
-        records.deleteSessionEnds(clock.instant().minus(GrantKeys.AGE));
+        records.deleteSessionEnds(Clocks.steady(clock).ago(GrantKeys.AGE));
     }
 
     /** Signs with a new key from now on, if the store cannot return the present one. */

@@ -7,6 +7,7 @@ import io.culver.accounts.store.GrantRecords;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.model.AccountId;
 import io.culver.model.HeapShare;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,7 +83,7 @@ final class SessionEnds {
                 Read known = reads.getIfPresent(account);
                 if (known != null
                         && known.time().isAfter(grant.end().minus(Grants.VALIDITY))
-                        && known.time().isAfter(now.minus(AGE))) {
+                        && Clocks.isRecent(known.time(), AGE, now)) {
                     found.put(account, known);
                 } else {
                     unread.add(account);

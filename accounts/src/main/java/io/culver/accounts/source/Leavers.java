@@ -8,6 +8,7 @@ import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +49,7 @@ public final class Leavers {
         this.registry = registry;
         this.links = new LinkedEntries(registry);
         this.sources = sources;
-        this.clock = clock;
+        this.clock = Clocks.neverBack(clock);
     }
 
     public boolean include(DirectoryEntry user) {

@@ -4,6 +4,7 @@ import io.culver.model.HeapShare;
 import io.culver.model.login.DelayedLogins;
 import io.culver.model.login.LoginDelay;
 import io.culver.model.login.ThrottleLimits;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +21,7 @@ final class AddressLimit implements AddressCounts {
     private final RecentMap<String, LeakyBucket> addresses;
 
     AddressLimit(Clock clock) {
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
         this.addresses = new RecentMap<>(clock, MEMORY, MAX_ADDRESSES);
     }
 

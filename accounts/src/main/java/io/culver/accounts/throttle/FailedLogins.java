@@ -9,6 +9,7 @@ import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginAttempt.Outcome;
 import io.culver.model.login.LoginDelay;
 import io.culver.model.login.ThrottleLimits;
+import io.culver.model.time.Clocks;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -59,7 +60,7 @@ public final class FailedLogins {
     FailedLogins(Clock clock, RandomGenerator random) {
         byte[] octets = new byte[32];
         random.nextBytes(octets);
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
         this.key = Secret.of(octets);
         this.known = new RecentMap<>(clock, KNOWN, MAX_KNOWN);
         this.tried = new RecentMap<>(clock, DAY, MAX_TRIED);

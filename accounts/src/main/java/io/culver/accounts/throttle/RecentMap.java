@@ -1,6 +1,7 @@
 package io.culver.accounts.throttle;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ final class RecentMap<K, V> {
     private record Entry<V>(V value, long putAt) {}
 
     RecentMap(Clock clock, Duration memory, int max) {
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
         this.memory = memory.toMillis();
         this.max = max;
     }

@@ -16,8 +16,12 @@ import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.login.Identity;
+import io.culver.model.time.Clocks;
+import io.culver.model.time.RunningTime;
 import io.culver.storage.codec.SealingKeys;
 import io.culver.testkit.ManualClock;
+import io.culver.testkit.WrongClock;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,6 +71,23 @@ class GrantsTest {
 
         clock.advance(Duration.ofMinutes(1));
         assertTrue(renew(second).isEmpty());
+    }
+
+    @Test
+    void anEndFromAClockThatWasAheadSoonSparesNewLogins() {
+        var wrong = new WrongClock(clock);
+        Clock machine = wrong.ofNewProcess();
+        RunningTime steady = Clocks.running(machine).orElseThrow();
+        var node = new Grants(records, machine, new Random(2));
+        wrong.setAhead(Duration.ofDays(365));
+        var _ = steady.resume(Optional.empty());
+        Octets ended = issue(node);
+        node.end(USER.account(), SessionEnd.ALL);
+        wrong.setAhead(Duration.ZERO);
+        assertTrue(node.renew(List.of(ended), FRONT_END).getFirst().isEmpty());
+
+        clock.advance(Duration.ofMinutes(30));
+        assertTrue(node.renew(List.of(issue(node)), FRONT_END).getFirst().isPresent());
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.culver.model.login.LoginAttempt.Outcome;
 import io.culver.model.login.LoginDelay;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.testkit.ManualClock;
+import io.culver.testkit.WrongClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
 import java.security.SecureRandom;
@@ -27,8 +28,13 @@ class ThrottleTest {
     private static final ThrottleLimits LIMITS = ThrottleLimits.STANDARD;
 
     private final ManualClock clock = new ManualClock();
+    private final WrongClock machine = new WrongClock(clock);
     private final Throttle throttle =
-            new Throttle(ThrottlePeers.NONE, clock, new SecureRandom(), new SimpleMeterRegistry());
+            new Throttle(
+                    ThrottlePeers.NONE,
+                    machine.ofNewProcess(),
+                    new SecureRandom(),
+                    new SimpleMeterRegistry());
 
     private static LoginAttempt attempt(String address, String user, String password) {
         return LoginAttempt.of(user, InetAddress.ofLiteral(address), Secret.of(password), LIMITS);
@@ -79,6 +85,19 @@ class ThrottleTest {
         assertEquals(15, delayFor(CLIENT, "Alice"), "names are case-insensitive");
         assertEquals(0, delayFor(CLIENT, "bob"));
         assertEquals(0, delayFor("192.0.2.2", "alice"));
+    }
+
+    @Test
+    void settingTheClockNeitherEndsNorProlongsADelay() {
+        for (int i = 0; i < 3; i++) {
+            fail(CLIENT, "alice", "guess " + i);
+        }
+        machine.setAhead(Duration.ofDays(365));
+        assertEquals(4, delayFor(CLIENT, "alice"));
+
+        machine.setAhead(Duration.ofDays(-365));
+        clock.advance(Duration.ofDays(2));
+        assertEquals(0, delayFor(CLIENT, "alice"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.culver.http.web;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +26,7 @@ public final class CallRates {
     public CallRates(int perSecond, Clock clock) {
         this.perSecond = perSecond;
         this.interval = BURST.dividedBy(perSecond);
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
     }
 
     public int perSecond() {

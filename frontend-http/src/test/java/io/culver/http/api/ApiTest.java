@@ -9,6 +9,7 @@ import io.culver.http.web.Response;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.testkit.ManualClock;
+import io.culver.testkit.WrongClock;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The limits of calls, which hold before a mailbox node is called. */
 class ApiTest {
     private final ManualClock clock = new ManualClock();
+    private final WrongClock machine = new WrongClock(clock);
     private int forwarded;
     private final Api api =
             new Api(
@@ -33,7 +35,7 @@ class ApiTest {
                                 "by the node");
                     },
                     100,
-                    clock);
+                    machine.ofNewProcess());
 
     @Test
     void forwardsAHundredOfTenThousandCallsASecond() {
@@ -43,6 +45,15 @@ class ApiTest {
         }
 
         assertEquals(100 + 10 * 100, forwarded, 1, "the first burst, and ten seconds");
+    }
+
+    @Test
+    void aClockThatIsSetBackLocksNobodyOut() {
+        assertEquals(409, status("valid", "192.0.2.1"));
+        machine.setAhead(Duration.ofMinutes(-10));
+        clock.advance(Duration.ofSeconds(1));
+
+        assertEquals(409, status("valid", "192.0.2.1"));
     }
 
     @Test

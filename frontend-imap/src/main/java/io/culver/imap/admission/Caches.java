@@ -1,8 +1,8 @@
 package io.culver.imap.admission;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
-import java.util.concurrent.TimeUnit;
 
 /** Builds bounded caches whose entries expire by the front end's clock. */
 final class Caches {
@@ -12,7 +12,7 @@ final class Caches {
     static Caffeine<Object, Object> ofAtMost(int entries, Clock clock) {
         return Caffeine.newBuilder()
                 .maximumSize(entries)
-                .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
+                .ticker(() -> Clocks.ticks(clock))
                 .executor(Runnable::run); // evicting an entry is too little work for a thread
     }
 }

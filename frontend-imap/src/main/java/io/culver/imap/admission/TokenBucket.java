@@ -1,5 +1,6 @@
 package io.culver.imap.admission;
 
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 
@@ -13,11 +14,11 @@ final class TokenBucket {
     private long filledAt;
 
     TokenBucket(Clock clock, double perSecond, int burst) {
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
         this.perMillisecond = perSecond / 1000;
         this.burst = burst;
         this.tokens = burst;
-        this.filledAt = clock.millis();
+        this.filledAt = this.clock.millis();
     }
 
     /**

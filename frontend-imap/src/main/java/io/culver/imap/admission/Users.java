@@ -7,6 +7,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Network;
+import io.culver.model.time.Clocks;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -31,7 +32,7 @@ final class Users {
     private final Map<LoginName, User> loggedIn = new HashMap<>();
 
     Users(Clock clock, AdmissionConfig config, Alarms alarms, LimitHits hits) {
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
         this.config = config;
         this.alarms = alarms;
         this.hits = hits;

@@ -1,5 +1,6 @@
 package io.culver.imap.netty;
 
+import io.culver.model.time.Clocks;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -253,11 +254,12 @@ public final class Certificates implements AutoCloseable {
     }
 
     private void warn() {
-        Instant now = clock.instant();
-        if (now.isBefore(nextWarnings)) {
+        Instant tick = Clocks.monotonic(clock).instant();
+        if (tick.isBefore(nextWarnings)) {
             return;
         }
-        nextWarnings = now.plus(WARNINGS);
+        nextWarnings = tick.plus(WARNINGS);
+        Instant now = clock.instant();
         for (ServerCertificate each : usable(entries)) {
             if (each.isLate(now)) {
                 log.atWarn()

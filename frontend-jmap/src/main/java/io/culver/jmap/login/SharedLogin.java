@@ -13,6 +13,7 @@ import io.culver.model.Right;
 import io.culver.model.Rights;
 import io.culver.model.email.EmailMailbox;
 import io.culver.model.email.ObjectIds;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
@@ -44,7 +45,7 @@ public final class SharedLogin {
     SharedLogin(HttpLogins.Admitted admitted, String name, Clock clock) {
         this.admitted = admitted;
         this.clock = clock;
-        begun = clock.instant();
+        begun = Clocks.neverBack(clock).instant();
         used = begun;
         open = admitted.account().begin(name, _ -> revoke());
     }
@@ -63,7 +64,7 @@ public final class SharedLogin {
 
     /** The user's own account, and then those with a mailbox that they may read, by their ids. */
     public synchronized Map<String, Account> accounts() {
-        if (clock.instant().minus(JmapLimits.ACCOUNTS_AGE).isAfter(listed)) {
+        if (Clocks.neverBack(clock).instant().minus(JmapLimits.ACCOUNTS_AGE).isAfter(listed)) {
             listAccounts();
         }
         return accounts;
@@ -102,7 +103,7 @@ public final class SharedLogin {
         }
         accounts = all;
         onlyReadable.retainAll(all.keySet());
-        listed = clock.instant();
+        listed = Clocks.neverBack(clock).instant();
         listeners.forEach(Runnable::run);
     }
 
@@ -137,15 +138,15 @@ public final class SharedLogin {
     public boolean use() {
         boolean lasts = lasts();
         if (lasts) {
-            used = clock.instant();
+            used = Clocks.neverBack(clock).instant();
         }
         return lasts;
     }
 
     boolean lasts() {
-        Instant now = clock.instant();
+        Instant now = Clocks.neverBack(clock).instant();
         return !hasEnded.get()
-                && !own().identity().isExpired(now)
+                && !own().identity().isExpired(clock.instant())
                 && now.isBefore(begun.plus(JmapLimits.LOGIN_AGE))
                 && now.isBefore(used.plus(JmapLimits.LOGIN_UNUSED));
     }

@@ -1,5 +1,6 @@
 package io.culver.model.probe;
 
+import io.culver.model.time.Clocks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -42,7 +43,7 @@ public final class SlowCalls {
     }
 
     public SlowCalls(InstantSource clock) {
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
     }
 
     /**

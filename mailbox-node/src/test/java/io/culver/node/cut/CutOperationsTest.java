@@ -27,27 +27,24 @@ import org.junit.jupiter.api.io.TempDir;
 class CutOperationsTest {
     /** The operations without a scene, and why. */
     private static final Map<String, String> WITHOUT =
-            Map.of(
-                    "search rebuild",
-                    "changes a search node, and not the store",
-                    "search verify",
-                    "likewise",
-                    "encryption status",
-                    "changes no row",
-                    "account restored-folders",
-                    "changes no row",
-                    "receiver test",
-                    "only calls the receiver",
-                    "mailbox revoke",
-                    "runs 'mailbox share' or 'mailbox sender', or makes one change of a log",
-                    "account relink",
-                    "resets independent rows, which only logins by LDAP or OpenID read",
-                    "cluster forget-key",
-                    "changes one row by one compare-and-set",
-                    "cluster finalize-upgrade",
-                    "sets marks, of which the first alone only shuts out earlier versions",
-                    "cluster tune",
-                    "changes options of tables, and no row");
+            Map.ofEntries(
+                    Map.entry("search rebuild", "changes a search node, and not the store"),
+                    Map.entry("search verify", "likewise"),
+                    Map.entry("encryption status", "changes no row"),
+                    Map.entry("account restored-folders", "changes no row"),
+                    Map.entry("receiver test", "only calls the receiver"),
+                    Map.entry(
+                            "mailbox revoke",
+                            "runs 'mailbox share' or 'mailbox sender', or makes one change of a log"),
+                    Map.entry(
+                            "account relink",
+                            "resets independent rows, which only logins by LDAP or OpenID read"),
+                    Map.entry("cluster forget-key", "changes one row by one compare-and-set"),
+                    Map.entry(
+                            "cluster finalize-upgrade",
+                            "sets marks, of which the first alone only shuts out earlier versions"),
+                    Map.entry("cluster catch-up", "changes one row by one compare-and-set"),
+                    Map.entry("cluster tune", "changes options of tables, and no row"));
 
     @TempDir Path folder;
 

@@ -4,6 +4,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.model.Version;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,20 +72,20 @@ public final class Roster {
             loss.ifPresentOrElse(losses::remove, () -> noteNewcomer(member));
         }
         if (member.instance.equals(ownInstance)) {
-            found = clock.instant();
+            found = Clocks.monotonic(clock).instant();
         }
         connected.add(member);
     }
 
     private void noteNewcomer(Member member) {
         if (isComplete()) {
-            newcomers.put(member, clock.instant());
+            newcomers.put(member, Clocks.monotonic(clock).instant());
         }
     }
 
     /** A silent connection is noticed late, so the replacement can be there first. */
     private boolean isReplaced(Member gone) {
-        Instant oldest = clock.instant().minus(SILENCE);
+        Instant oldest = Clocks.monotonic(clock).instant().minus(SILENCE);
         newcomers.remove(gone);
         newcomers.values().removeIf(it -> it.isBefore(oldest));
         Optional<Member> successor =
@@ -166,6 +167,6 @@ public final class Roster {
      */
     public synchronized boolean isComplete() {
         return members().stream().anyMatch(it -> it.instance.equals(ownInstance))
-                && !clock.instant().isBefore(found.plus(DISCOVERY));
+                && !Clocks.monotonic(clock).instant().isBefore(found.plus(DISCOVERY));
     }
 }

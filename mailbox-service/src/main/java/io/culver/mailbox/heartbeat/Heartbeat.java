@@ -5,11 +5,15 @@ import io.culver.mailbox.limits.HeartbeatLimits;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.model.time.ClockHistory;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,7 +115,7 @@ public final class Heartbeat {
     public void renew() {
         lock.lock();
         try {
-            Beat beat = renewed();
+            Beat beat = renewed(UnaryOperator.identity());
             Instant now = clock.instant();
             known = new Known(Optional.of(beat), new Gap(beat.gap(), false), now, now, false);
         } catch (MailException failure) {
@@ -137,22 +141,57 @@ public final class Heartbeat {
         return last.orElseGet(() -> Beat.first(now)).afterGap(now);
     }
 
-    private Beat renewed() {
+    private Beat renewed(UnaryOperator<ClockHistory> change) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Optional<Registry.Row> row = registry.find(SECTION, NAME);
             Optional<Beat> stored = row.flatMap(it -> Beat.decode(it.value()));
             Beat next = after(stored, row.isPresent(), attempt > 0);
-            if (stored.equals(Optional.of(next))) {
+            Optional<ClockHistory> before = row.flatMap(StoredClocks::in);
+            Optional<ClockHistory> seen = resume(before);
+            Optional<ClockHistory> clocks = seen.map(change);
+            boolean hasClocks =
+                    clocks.equals(seen)
+                            && seen.stream()
+                                    .allMatch(
+                                            it -> before.filter(old -> old.covers(it)).isPresent());
+            if (stored.equals(Optional.of(next)) && hasClocks) {
                 return next;
             }
+            Octets value = StoredClocks.addTo(next.encode(), clocks.or(() -> before));
             if (row.isPresent()
-                    ? registry.replace(row.get(), next.encode())
-                    : registry.add(new Registry.Row(SECTION, NAME, next.encode()))) {
+                    ? registry.replace(row.get(), value)
+                    : registry.add(new Registry.Row(SECTION, NAME, value))) {
                 stored.filter(it -> it.gap() != next.gap()).ifPresent(Heartbeat::reportGap);
                 return next;
             }
         }
         throw new MailException(MailError.UNAVAILABLE, "The store's heartbeat changes too fast");
+    }
+
+    private Optional<ClockHistory> resume(Optional<ClockHistory> stored) {
+        return Clocks.running(clock).map(it -> it.resume(stored));
+    }
+
+    /** Gives the steady clock its history, and writes nothing. Never fails. */
+    public void readClocks() {
+        try {
+            Clocks.running(clock)
+                    .ifPresent(it ->
+                            it.resume(registry.find(SECTION, NAME).flatMap(StoredClocks::in)));
+        } catch (MailException _) {
+            // The round reports it. Nothing is purged meanwhile.
+        }
+    }
+
+    /** Lets the steady clock of all nodes count outages and jumps up to this node's time. */
+    public void catchUp() {
+        lock.lock();
+        try {
+            var _ = renewed(ClockHistory::caughtUp);
+            renew();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** The value that the row should have now. */

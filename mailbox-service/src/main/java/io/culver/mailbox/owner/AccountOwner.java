@@ -291,7 +291,7 @@ public final class AccountOwner {
 
     public KeptPast kept() {
         Instant now = environment.clock().instant();
-        return new KeptPast(environment.retention(account).begin(now), now);
+        return new KeptPast(environment.retention(account).begin(), now);
     }
 
     /** The first UID that is \Recent. RFC 3501 §2.3.2 */

@@ -9,6 +9,7 @@ import io.culver.model.Attempt;
 import io.culver.model.EmailId;
 import io.culver.model.Lives;
 import io.culver.model.OpId;
+import io.culver.model.time.Clocks;
 import io.culver.storage.WritePermit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,7 +106,8 @@ final class AccountRequests {
     }
 
     private PendingRequest pending(Attempt attempt, Actor actor, Request request) {
-        return new PendingRequest(attempt, environment.clock().instant(), actor, request);
+        return new PendingRequest(
+                attempt, Clocks.neverBack(environment.clock()).instant(), actor, request);
     }
 
     /** The number of requests in the queue. */

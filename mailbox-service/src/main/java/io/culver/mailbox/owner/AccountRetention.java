@@ -7,8 +7,11 @@ import io.culver.mailbox.store.RetentionSetting;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.model.time.SteadyClock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -33,7 +36,10 @@ public final class AccountRetention {
 
     /** How far back the past of an account is kept at least. A standby keeps more. */
     public Duration period(AccountId account) {
-        return Retention.of(environment.retentions().find(account), environment.standardRetention())
+        return Retention.of(
+                        environment.retentions().find(account),
+                        environment.standardRetention(),
+                        environment.steady())
                 .period();
     }
 
@@ -45,7 +51,7 @@ public final class AccountRetention {
      */
     public void setPeriod(AccountId account, Optional<Duration> period) {
         Instant now = environment.clock().instant();
-        Instant from = environment.retention(account).deletedBefore(now);
+        Instant from = environment.retention(account).deletedBefore();
         environment.retentions().put(account, new RetentionSetting(period, now, from));
     }
 
@@ -64,20 +70,22 @@ public final class AccountRetention {
         environment.retentions().put(account, new RetentionSetting(none, end, end));
     }
 
-    /** The earliest time that can be restored at this time, with the account's present setting. */
+    /**
+     * The earliest time that could be restored at this time, with the account's present setting.
+     */
     public Instant begin(AccountId account, Instant time) {
-        return environment.retention(account).begin(time);
+        Retention retention = environment.retention(account);
+        return Collections.min(List.of(retention.beginAt(time), retention.begin()));
     }
 
     /** Whether an account can be restored that was deleted at this time. */
     public boolean isWithin(AccountId account, Instant time) {
-        return !time.isBefore(environment.retention(account).begin(environment.clock().instant()));
+        return environment.retention(account).isWithin(time);
     }
 
     /** Whether the data of an account that was deleted at this time may be removed. */
     public boolean isBeyond(AccountId account, Instant time) {
-        Retention retention = environment.retention(account);
-        return !time.isAfter(retention.oldestKept(environment.clock().instant()));
+        return environment.retention(account).isBeyond(time);
     }
 
     /**
@@ -85,11 +93,13 @@ public final class AccountRetention {
      * half an hour from now, when uploads that are under way have noticed the deletion.
      */
     public Instant removedSoon(AccountId account) {
-        return environment
-                .clock()
-                .instant()
-                .minus(environment.retention(account).keptPeriod())
-                .minus(RetentionLimits.SWEEP_DELAY.dividedBy(2));
+        Duration kept = environment.retention(account).keptPeriod();
+        SteadyClock steady = environment.steady();
+        // After a clock was set back, both times are the same.
+        return Collections.min(
+                List.of(
+                        steady.ago(kept.plus(RetentionLimits.SWEEP_DELAY.dividedBy(2))),
+                        steady.ago(kept).minusMillis(1)));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
 import java.time.Instant;
 import java.util.List;
 
@@ -29,7 +30,8 @@ final class Committer {
      * @throws MailException if the commit was certainly not appended, such as {@code UNAVAILABLE}
      */
     AppendOutcome append(Head expected, Commit commit) {
-        Instant deadline = environment.clock().instant().plus(MailboxLimits.COMMIT_TIME);
+        Instant deadline =
+                Clocks.neverBack(environment.clock()).instant().plus(MailboxLimits.COMMIT_TIME);
         boolean isDoubtful = false;
         for (int attempt = 0; ; attempt++) {
             AppendOutcome outcome = send(expected, commit, isDoubtful);
@@ -38,7 +40,7 @@ final class Committer {
             }
             isDoubtful = true;
             environment.metrics().unknownOutcome();
-            if (environment.clock().instant().isAfter(deadline)) {
+            if (Clocks.neverBack(environment.clock()).instant().isAfter(deadline)) {
                 return outcome;
             }
             environment.pauseBefore(attempt);

@@ -5,6 +5,7 @@ import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.EmailId;
 import io.culver.model.Lives;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,7 +95,7 @@ final class EmailIds {
             Clock clock) {
         this.lives = lives;
         this.isNewAccount = isNewAccount;
-        this.clock = clock;
+        this.clock = Clocks.neverBack(clock);
         this.commit = commit;
         this.inheritance = inheritance;
     }

@@ -8,6 +8,7 @@ import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.CommitId;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
 import io.culver.proto.log.LogFacts;
 import io.culver.storage.WritePermit;
 import java.time.Instant;
@@ -75,7 +76,8 @@ final class GroupCommit {
      * another node.
      */
     private List<PendingRequest> dropStale(List<PendingRequest> group) {
-        Instant oldest = environment.clock().instant().minus(MailboxLimits.QUEUE_TIME);
+        Instant oldest =
+                Clocks.neverBack(environment.clock()).instant().minus(MailboxLimits.QUEUE_TIME);
         List<PendingRequest> timely = new ArrayList<>();
         for (PendingRequest it : group) {
             if (it.since().isBefore(oldest)) {

@@ -15,6 +15,7 @@ import java.util.List;
 final class ObjectDeletions {
     private final Duration delay;
     private final Instant now;
+    private final Instant keptUntil;
     private final Superseded earlier;
     private final boolean hasPast;
     private final List<ObjectId> expired;
@@ -30,10 +31,16 @@ final class ObjectDeletions {
             boolean hasPast,
             List<ObjectId> expired) {
         this.delay = environment.snapshots().deletionDelay();
-        this.now = environment.clock().instant();
+        this.now = now(environment);
+        this.keptUntil = environment.clock().instant().plus(delay);
         this.earlier = before.superseded();
         this.hasPast = hasPast;
         this.expired = List.copyOf(expired);
+    }
+
+    /** The time by which objects are due. */
+    static Instant now(OwnerEnvironment environment) {
+        return environment.steady().nowFor(environment.snapshots().deletionDelay());
     }
 
     /** What the new root lists, given all objects that it frees. */
@@ -43,8 +50,7 @@ final class ObjectDeletions {
         }
         List<Superseded.Group> kept = earlier.kept(now);
         boolean needsCheckpoint = !hasPast && !(kept.isEmpty() && expired.isEmpty());
-        return new Superseded(kept, needsCheckpoint)
-                .plus(new Superseded.Group(now.plus(delay), freed));
+        return new Superseded(kept, needsCheckpoint).plus(new Superseded.Group(keptUntil, freed));
     }
 
     /** What to delete once the new checkpoint is installed. */

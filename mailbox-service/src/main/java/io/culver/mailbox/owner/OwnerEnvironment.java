@@ -8,6 +8,8 @@ import io.culver.model.AccountId;
 import io.culver.model.Doubling;
 import io.culver.model.HeapShare;
 import io.culver.model.QuotaLimits;
+import io.culver.model.time.Clocks;
+import io.culver.model.time.SteadyClock;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.UUID;
@@ -146,7 +148,11 @@ public record OwnerEnvironment(
 
     /** How long the past of an account is kept. One read of the store. */
     Retention retention(AccountId account) {
-        return Retention.of(retentions.inForce(account), standardRetention);
+        return Retention.of(retentions.inForce(account), standardRetention, steady());
+    }
+
+    SteadyClock steady() {
+        return Clocks.steady(clock);
     }
 
     /**

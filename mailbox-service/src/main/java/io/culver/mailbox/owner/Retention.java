@@ -2,6 +2,7 @@ package io.culver.mailbox.owner;
 
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.RetentionSetting;
+import io.culver.model.time.SteadyClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,42 +16,59 @@ import java.util.Optional;
  * @param changed when the period was set
  * @param from the earliest time that can be restored, however long the period is
  */
-record Retention(Duration period, Instant changed, Instant from) {
+record Retention(Duration period, Instant changed, Instant from, SteadyClock clock) {
     /**
      * The retention of an account.
      *
      * @param own absent if the account never had a setting
      * @param standard the period of accounts without their own
      */
-    static Retention of(Optional<RetentionSetting> own, Duration standard) {
-        return own.map(it -> new Retention(it.period().orElse(standard), it.changed(), it.from()))
-                .orElse(new Retention(standard, Instant.MIN, Instant.MIN));
+    static Retention of(Optional<RetentionSetting> own, Duration standard, SteadyClock clock) {
+        return own.map(it ->
+                        new Retention(it.period().orElse(standard), it.changed(), it.from(), clock))
+                .orElse(new Retention(standard, Instant.MIN, Instant.MIN, clock));
     }
 
     /** The earliest time that can be restored. */
-    Instant begin(Instant now) {
-        Instant begin = now.minus(period);
+    Instant begin() {
+        return notBeforeFrom(clock.ago(period));
+    }
+
+    /** The same as of a time of day. */
+    Instant beginAt(Instant time) {
+        return notBeforeFrom(time.minus(period));
+    }
+
+    private Instant notBeforeFrom(Instant begin) {
         return begin.isAfter(from) ? begin : from;
+    }
+
+    /** Whether an account that was deleted at this time can be restored. */
+    boolean isWithin(Instant time) {
+        return !time.isBefore(from) && !clock.isOlder(time, period);
+    }
+
+    /** Whether an account that was deleted at this time may be removed. */
+    boolean isBeyond(Instant time) {
+        return !isNew() && clock.hasPassed(keptPeriod().plus(RetentionLimits.SWEEP_DELAY), time);
     }
 
     /**
      * What is older than this may be deleted already, by a node whose clock is up to half an hour
      * ahead.
      */
-    Instant deletedBefore(Instant now) {
-        return isNew(now.plus(RetentionLimits.SWEEP_DELAY.dividedBy(2))) ? from : begin(now);
+    Instant deletedBefore() {
+        return clock.hasPassed(RetentionLimits.SWEEP_DELAY.dividedBy(2), changed) ? begin() : from;
     }
 
     /** Data of the past that are not younger than this may be deleted. */
-    Instant oldestKept(Instant now) {
-        return isNew(now)
-                ? Instant.MIN
-                : now.minus(keptPeriod()).minus(RetentionLimits.SWEEP_DELAY);
+    Instant oldestKept() {
+        return isNew() ? Instant.MIN : clock.ago(keptPeriod().plus(RetentionLimits.SWEEP_DELAY));
     }
 
     /** Whether nothing has been deleted since the period was set. */
-    private boolean isNew(Instant now) {
-        return now.isBefore(changed.plus(RetentionLimits.SWEEP_DELAY));
+    private boolean isNew() {
+        return !clock.hasPassed(RetentionLimits.SWEEP_DELAY, changed);
     }
 
     /** How long data are kept at least. */

@@ -9,6 +9,7 @@ import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.model.ModSeq;
+import io.culver.model.time.Clocks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -122,7 +123,7 @@ record RetentionPlan(
 
     private static boolean isDue(
             BaseCheckpoint next, List<BaseCheckpoint> bases, Duration interval) {
-        return bases.isEmpty() || !next.time().isBefore(bases.getLast().time().plus(interval));
+        return bases.isEmpty() || !Clocks.isRecent(bases.getLast().time(), interval, next.time());
     }
 
     /**

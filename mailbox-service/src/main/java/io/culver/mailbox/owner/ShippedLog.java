@@ -190,7 +190,7 @@ public final class ShippedLog {
     /** As {@link AccountOwner#at}. */
     public AccountState at(Instant time) {
         Instant now = environment.clock().instant();
-        new KeptPast(environment.retention(account).begin(now), now).require(time);
+        new KeptPast(environment.retention(account).begin(), now).require(time);
         return past(it ->
                 it.replayShown(Optional.of(time), (_, _, entry) -> !entry.time().isAfter(time)));
     }

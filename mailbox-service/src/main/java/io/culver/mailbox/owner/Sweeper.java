@@ -18,6 +18,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.model.time.Clocks;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -171,11 +172,11 @@ final class Sweeper {
 
     private boolean hasExpiredObjects(Superseded superseded) {
         return superseded.needsCheckpoint()
-                && superseded.kept(environment.clock().instant()).isEmpty();
+                && superseded.kept(ObjectDeletions.now(environment)).isEmpty();
     }
 
     private boolean hasOldTail(Head head, InstalledCheckpoint stored) {
-        Instant oldest = retention.oldestKept(environment.clock().instant());
+        Instant oldest = retention.oldestKept();
         ModSeq checkpoint = stored.checkpoint().map(Checkpoint::seq).orElse(ModSeq.ZERO);
         return head.seq().isAfter(checkpoint)
                 && stored.time().filter(it -> it.isAfter(oldest)).isEmpty()
@@ -201,7 +202,7 @@ final class Sweeper {
     }
 
     private ModSeq end(Head head, InstalledCheckpoint stored) {
-        Instant oldest = retention.oldestKept(environment.clock().instant());
+        Instant oldest = retention.oldestKept();
         ModSeq end = overdue(stored);
         for (RetainedPast.BaseCheckpoint it : stored.retained().bases()) {
             end = it.time().isAfter(oldest) ? end : later(end, it.seq());
@@ -222,10 +223,8 @@ final class Sweeper {
         RetainedPast past = stored.retained();
         Instant oldest =
                 environment
-                        .clock()
-                        .instant()
-                        .minus(RetentionLimits.LEAST_AGE)
-                        .minus(RetentionLimits.SWEEP_DELAY);
+                        .steady()
+                        .ago(RetentionLimits.LEAST_AGE.plus(RetentionLimits.SWEEP_DELAY));
         Optional<Instant> time =
                 past.bases().stream()
                         .filter(it -> !past.hidden().isAfter(it.seq()))
@@ -267,7 +266,8 @@ final class Sweeper {
      * that it has deleted.
      */
     private Optional<EmailId> delete(SweptContents gone, long after) {
-        Instant end = environment.clock().instant().plus(RetentionLimits.SWEEP_TIME);
+        Instant end =
+                Clocks.monotonic(environment.clock()).instant().plus(RetentionLimits.SWEEP_TIME);
         Iterator<List<EmailId>> batches =
                 gone.emails.stream()
                         .filter(it -> it > after)
@@ -286,7 +286,7 @@ final class Sweeper {
             deleted += count;
             if (batches.hasNext()
                     && (deleted >= RetentionLimits.SWEPT_CONTENTS
-                            || environment.clock().instant().isAfter(end))) {
+                            || Clocks.monotonic(environment.clock()).instant().isAfter(end))) {
                 return Optional.of(some.getLast());
             }
         }

@@ -4,6 +4,7 @@ import io.culver.accounts.store.Registry;
 import io.culver.mailbox.limits.BackupLimits;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.model.Octets;
+import io.culver.model.time.Clocks;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -66,6 +67,7 @@ final class SweepingPause {
             last = new Known(lastEnd(), now);
             known = last;
         }
-        return last.end().filter(now::isBefore);
+        return last.end()
+                .filter(it -> !Clocks.steady(clock).isOver(it, BackupLimits.SWEEPING_PAUSE));
     }
 }

@@ -7,6 +7,7 @@ import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.IndexCopy;
 import io.culver.model.ModSeq;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -124,12 +125,12 @@ public record CopyPurges(
     /** The manifest without what is overdue. Absent if it stays as it is. */
     private Optional<StoredIndex> next(StoredIndex index, ModSeq lost) {
         Instant now = clock.instant();
-        Instant expiry = now.minus(MailboxLimits.INDEX_UPLOAD);
+        Instant expiry = Clocks.steady(clock).ago(MailboxLimits.INDEX_UPLOAD);
         if (index.needsPurge(lost)) {
             if (index.due().isEmpty()) {
                 return Optional.of(index.dueSince(now).planning(List.of(), now, expiry));
             }
-            if (!index.due().get().plus(RetentionLimits.COPY_PURGE).isAfter(now)) {
+            if (!Clocks.isRecent(index.due().get(), RetentionLimits.COPY_PURGE, now)) {
                 return Optional.of(index.dropping(expiry));
             }
         }

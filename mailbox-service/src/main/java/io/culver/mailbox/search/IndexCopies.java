@@ -14,6 +14,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -82,7 +83,8 @@ public final class IndexCopies {
         StoredIndex index = stored.map(Stored::index).orElse(StoredIndex.EMPTY);
         List<StoredIndex.Blob> blobs = sizes.stream().map(this::newBlob).toList();
         Instant now = clock.instant();
-        StoredIndex next = index.planning(blobs, now, now.minus(MailboxLimits.INDEX_UPLOAD));
+        StoredIndex next =
+                index.planning(blobs, now, Clocks.steady(clock).ago(MailboxLimits.INDEX_UPLOAD));
         if (next.blobs().size() > MailboxLimits.INDEX_FILES) {
             throw MailboxLimit.INDEX_FILES.refusal();
         }
@@ -153,7 +155,7 @@ public final class IndexCopies {
             return;
         }
         StoredIndex index = found.get().index;
-        StoredIndex rest = index.dropping(clock.instant().minus(MailboxLimits.INDEX_UPLOAD));
+        StoredIndex rest = index.dropping(Clocks.steady(clock).ago(MailboxLimits.INDEX_UPLOAD));
         Optional<UUID> swapped = swap(account, Optional.of(found.get().version), index, rest);
         if (swapped.isPresent() && rest.planned().isEmpty()) {
             manifests.delete(account, swapped.get());

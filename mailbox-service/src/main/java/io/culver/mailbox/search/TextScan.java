@@ -30,6 +30,7 @@ import io.culver.model.Octets;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Span;
 import io.culver.model.share.Effort;
+import io.culver.model.time.Clocks;
 import java.io.ByteArrayOutputStream;
 import java.time.Clock;
 import java.time.Duration;
@@ -79,7 +80,7 @@ public final class TextScan {
         this.store = store;
         this.damages = damages;
         this.messagesMax = messagesMax;
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
         this.isCallerGone = isCallerGone;
     }
 

@@ -1,5 +1,6 @@
 package io.culver.mailbox.store;
 
+import io.culver.model.time.SteadyClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.regex.Pattern;
@@ -41,8 +42,8 @@ public record ExpiryPeriod(int days) {
     }
 
     /** Mail that came before this time has expired. */
-    public Instant limit(Instant now) {
-        return days == 0 ? Instant.MIN : now.minus(Duration.ofDays(days));
+    public Instant limit(SteadyClock clock) {
+        return days == 0 ? Instant.MIN : clock.ago(Duration.ofDays(days));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.culver.proto.routing;
 
+import io.culver.model.time.Clocks;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -56,7 +57,7 @@ public final class NamedNodes implements ClientInterceptor {
     private NamedNodes(Nodes nodes, Function<Channel, String> requestName, InstantSource clock) {
         this.nodes = nodes;
         this.requestName = requestName;
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
     }
 
     /** One connection to an address: the next one may reach another node. */

@@ -2,6 +2,7 @@ package io.culver.search.copy;
 
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
+import io.culver.model.time.Clocks;
 import io.culver.search.index.IndexSnapshot;
 import io.culver.search.index.OpenIndexes;
 import io.culver.search.limits.SearchLimits;
@@ -49,7 +50,7 @@ public final class CopyScheduler implements AutoCloseable {
         this.settings = settings;
         this.indexes = indexes;
         this.writer = new CopyWriter(store, rateLimiter(settings.perSecond()));
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
     }
 
     private static RateLimiter rateLimiter(DataSize perSecond) {

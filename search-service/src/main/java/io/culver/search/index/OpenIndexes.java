@@ -8,6 +8,7 @@ import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.model.time.Clocks;
 import io.culver.search.limits.SearchLimits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,7 +77,7 @@ public final class OpenIndexes implements AutoCloseable {
                     return source.fetch(account, into, room);
                 };
         this.volume = new IndexVolume(settings.root(), this::isOpen, this::evict);
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
     }
 
     public IndexSettings settings() {

@@ -4,6 +4,7 @@ import io.culver.file.PrivateFiles;
 import io.culver.imap.ImapFrontend;
 import io.culver.lmtp.LmtpFrontend;
 import io.culver.model.Version;
+import io.culver.model.time.MachineClock;
 import io.culver.node.MailboxNode;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.trust.ProcessRole;
@@ -54,7 +55,7 @@ public final class CulverServer implements AutoCloseable {
      * @throws ConfigurationException if a setting cannot be used; its text says what to do
      */
     public static CulverServer start(Settings settings) throws IOException {
-        return start(settings, Clock.systemUTC());
+        return start(settings, new MachineClock(Clock.systemUTC(), System::nanoTime));
     }
 
     /** The same with another clock, so that tests can give accounts a past. */

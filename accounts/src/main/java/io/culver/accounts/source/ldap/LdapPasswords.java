@@ -25,6 +25,7 @@ import io.culver.model.Neighbour;
 import io.culver.model.Secret;
 import io.culver.model.probe.SickNeighbour;
 import io.culver.model.probe.SlowCalls;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,7 +84,7 @@ public final class LdapPasswords
      */
     public LdapPasswords(LdapConfig config, Clock clock, Consumer<Duration> pause) {
         this.config = config;
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
         this.pause = pause;
         slowCalls = new SlowCalls(clock);
         if (!config.filter().contains(USER)) {

@@ -5,6 +5,7 @@ import com.unboundid.ldap.sdk.LDAPConnectionPoolHealthCheck;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.ServerSet;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +38,7 @@ final class LdapServers extends LDAPConnectionPoolHealthCheck {
 
     LdapServers(List<String> addresses, Clock clock) {
         this.addresses = List.copyOf(addresses);
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
     }
 
     /**

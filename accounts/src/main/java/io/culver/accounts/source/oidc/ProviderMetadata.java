@@ -8,6 +8,7 @@ import com.nimbusds.jose.proc.SecurityContext;
 import io.culver.accounts.source.Outage;
 import io.culver.accounts.source.oidc.ProviderRequests.WrongResponse;
 import io.culver.model.SignOnRefusal;
+import io.culver.model.time.Clocks;
 import io.culver.storage.Parallel;
 import java.io.IOException;
 import java.net.URI;
@@ -47,7 +48,7 @@ final class ProviderMetadata implements JWKSource<SecurityContext> {
     ProviderMetadata(URI issuer, ProviderRequests requests, Clock clock, Outage outage) {
         this.issuer = issuer;
         this.requests = requests;
-        this.clock = clock;
+        this.clock = Clocks.neverBack(clock);
         this.outage = outage;
     }
 

@@ -129,6 +129,7 @@ class ClusterPageTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 DEGRADED,
+                                Optional.empty(),
                                 Optional.empty()));
         for (String part :
                 List.of(

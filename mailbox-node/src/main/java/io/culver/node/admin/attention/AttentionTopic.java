@@ -10,6 +10,7 @@ import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.login.LoginAlarm;
+import io.culver.model.time.Clocks;
 import io.culver.node.frame.api.Commands;
 import io.culver.node.frame.api.Table;
 import io.culver.node.frame.api.Topic;
@@ -140,7 +141,7 @@ public record AttentionTopic(
     }
 
     Alarms latest(Stream<Alarm> alarms) {
-        Instant since = clock.instant().minus(AGE);
+        Instant since = Clocks.steady(clock).ago(AGE);
         return new Alarms(
                 alarms.filter(it -> it.time.isAfter(since))
                         .distinct()

@@ -3,6 +3,7 @@ package io.culver.node.admin.cluster;
 import io.culver.model.Version;
 import io.culver.node.frame.task.OpenTasks;
 import io.culver.storage.StoreLayout;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param copySince when this store was restored from a backup, until it is declared the original
  * @param lastBackup when it began; absent before the first one
  * @param upgrade absent if the store does not respond
+ * @param purgingBehind after outages and jumps of the clock; absent if purging follows the clock
  */
 public record ClusterState(
         boolean oneProcess,
@@ -31,7 +33,8 @@ public record ClusterState(
         Optional<Instant> copySince,
         Optional<Instant> lastBackup,
         Health health,
-        Optional<UpgradeState> upgrade) {
+        Optional<UpgradeState> upgrade,
+        Optional<Duration> purgingBehind) {
     public enum Readiness {
         READY,
         JOINING,

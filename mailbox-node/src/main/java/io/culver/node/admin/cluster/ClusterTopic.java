@@ -41,12 +41,14 @@ public record ClusterTopic(
         Optional<ObjectCommands> objects,
         Supplier<Optional<Instant>> lastBackup,
         Optional<UntunedTables> untuned,
+        PurgingDelay purging,
         HealthCheck health)
         implements Topic {
     public static final Commands<ClusterTopic> COMMANDS =
             new Commands<>(
                     List.of(
                             AdoptStore.class,
+                            CatchUp.class,
                             CheckCluster.class,
                             FinalizeUpgrade.class,
                             ShowCluster.class,
@@ -82,6 +84,7 @@ public record ClusterTopic(
                         .disk()
                         .compaction()
                         .map(it -> new UntunedTables(it, core.node().meters())),
+                new PurgingDelay(core.heartbeat(), core.node().clock(), core.config().retention()),
                 healthOf(
                         core, process, objects.configured(), isStandby, slowWebhooks, missingKeys));
     }

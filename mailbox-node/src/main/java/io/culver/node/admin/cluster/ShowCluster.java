@@ -71,7 +71,8 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                 tasks.flatMap(_ -> on.topic().copy().since()),
                 tasks.flatMap(_ -> on.topic().lastBackup().get()),
                 health,
-                tasks.map(_ -> on.topic().upgrade().state(searchNodes)));
+                tasks.map(_ -> on.topic().upgrade().state(searchNodes)),
+                on.topic().purging().behind());
     }
 
     private static List<ClusterState.MailboxNode> mailboxNodes(Ring ring, Call<ClusterTopic> on) {
@@ -187,6 +188,11 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                         out.line(
                                 "copy of a backup since %s: %s",
                                 it.truncatedTo(ChronoUnit.SECONDS), StoreCopy.CONSEQUENCE));
+        state.purgingBehind()
+                .ifPresent(it ->
+                        out.line(
+                                "purging: %s behind the clock, after an outage or a jump; it catches up by itself, or by 'culver cluster catch-up'",
+                                PurgingDelay.text(it)));
         if (!state.oneProcess()) {
             printHealth(state.health(), out);
         }

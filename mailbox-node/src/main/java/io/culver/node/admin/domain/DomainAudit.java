@@ -8,6 +8,7 @@ import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
 import io.culver.node.admin.mailbox.ShareMailbox;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Caller;
@@ -190,7 +191,7 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
 
     private void expire(DomainName domain) {
         try {
-            journal(domain).expire(clock.instant().minus(KEPT), Expired.class);
+            journal(domain).expire(Clocks.steady(clock).ago(KEPT), Expired.class);
         } catch (MailException failure) {
             log.atInfo()
                     .addKeyValue("domain", domain)

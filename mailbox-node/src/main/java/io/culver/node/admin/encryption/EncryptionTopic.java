@@ -11,6 +11,8 @@ import io.culver.mailbox.store.encryption.KeyRows;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
+import io.culver.model.time.SteadyClock;
 import io.culver.node.admin.lastbackup.LastBackup;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Commands;
@@ -110,6 +112,10 @@ public final class EncryptionTopic implements Topic {
 
     Instant now() {
         return core.node().clock().instant().truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    SteadyClock steady() {
+        return Clocks.steady(core.node().clock());
     }
 
     Optional<Instant> lastBackup() {

@@ -170,7 +170,9 @@ public record RotateKeys(
                                     isNeeded
                                             ? Optional.empty()
                                             : key.unusedSince().or(() -> Optional.of(now)));
-                    return marked.unusedSince().filter(now.minus(UNUSED)::isAfter).isPresent()
+                    return marked.unusedSince()
+                                    .filter(it -> topic.steady().isOlder(it, UNUSED))
+                                    .isPresent()
                             ? marked
                             : topic.rows().rotated(marked, chain);
                 };

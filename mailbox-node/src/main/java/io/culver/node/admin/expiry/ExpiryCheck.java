@@ -7,6 +7,7 @@ import io.culver.model.MailboxId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.model.SpecialUse;
+import io.culver.model.time.SteadyClock;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -75,9 +76,9 @@ record ExpiryCheck(Instant time, ModSeq seq, List<Found> mailboxes) {
     }
 
     /** The mailboxes that had mail which has expired by now. */
-    List<Found> expired(ExpiryPeriods periods, Instant now) {
+    List<Found> expired(ExpiryPeriods periods, SteadyClock clock) {
         return mailboxes.stream()
-                .filter(it -> it.hasMailFromBefore(periods.of(it.kind()).limit(now)))
+                .filter(it -> it.hasMailFromBefore(periods.of(it.kind()).limit(clock)))
                 .toList();
     }
 

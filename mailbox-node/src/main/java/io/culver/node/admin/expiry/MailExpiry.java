@@ -13,6 +13,7 @@ import io.culver.model.AccountId;
 import io.culver.model.Attempt;
 import io.culver.model.ModSeq;
 import io.culver.model.OpId;
+import io.culver.model.time.Clocks;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -83,7 +84,9 @@ public final class MailExpiry {
             return 0; // deleted, damaged, or being moved
         }
         boolean isKnown =
-                last.filter(it -> it.seq().equals(head) && it.expired(periods, now).isEmpty())
+                last.filter(it ->
+                                it.seq().equals(head)
+                                        && it.expired(periods, Clocks.steady(clock)).isEmpty())
                         .isPresent();
         return isKnown ? 0 : expire(account, periods, last);
     }
@@ -108,14 +111,16 @@ public final class MailExpiry {
         AccountState state = owners.peek(account);
         Instant now = clock.instant();
         var check = ExpiryCheck.of(state, now, last);
-        List<ExpiryCheck.Found> expired = check.expired(periods, now);
+        List<ExpiryCheck.Found> expired = check.expired(periods, Clocks.steady(clock));
         long count = 0;
         for (ExpiryCheck.Found it : expired) {
             count +=
                     expunge(
                             account,
                             new Request.ExpireMessages(
-                                    it.id(), it.kind(), periods.of(it.kind()).limit(now)));
+                                    it.id(),
+                                    it.kind(),
+                                    periods.of(it.kind()).limit(Clocks.steady(clock))));
         }
         if (!expired.isEmpty()) {
             check = ExpiryCheck.of(owners.peek(account), now, Optional.of(check));

@@ -4,6 +4,7 @@ import io.culver.mailbox.peer.StoreCopy;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.hold.store.Countdown;
 import io.culver.node.feature.hold.store.Hold;
 import io.culver.node.feature.hold.store.HoldStore;
@@ -85,7 +86,7 @@ record Releases(HoldStore store, StoredFiles files, StoreCopy copy) {
         }
         Instant now = store.clock().instant();
         Optional<Countdown> next = hold.released().map(it -> it.at(now));
-        return next.filter(Countdown::isOver).isPresent()
+        return next.filter(it -> it.isOver(Clocks.steady(store.clock()))).isPresent()
                 ? Optional.empty()
                 : Optional.of(hold.seenAt(now).withRelease(next));
     }

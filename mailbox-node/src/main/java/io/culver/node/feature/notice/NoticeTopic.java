@@ -16,6 +16,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.Origin;
+import io.culver.model.time.Clocks;
 import io.culver.node.admin.domain.Brands;
 import io.culver.node.feature.past.timeline.Loss;
 import io.culver.node.feature.past.timeline.Timelines;
@@ -93,7 +94,8 @@ public final class NoticeTopic implements Topic {
     private void examine(AccountId account, Removals.Count count, NoticeConfig config) {
         Optional<Told> told = table(account).find(account.toString());
         boolean skipsPop3 =
-                told.filter(it -> now().isBefore(it.time.plus(BETWEEN_POP3_NOTICES))).isPresent();
+                told.filter(it -> Clocks.isRecent(it.time, BETWEEN_POP3_NOTICES, now()))
+                        .isPresent();
         long removed = count.messages() - (skipsPop3 ? count.byPop3() : 0);
         if (removed < config.messages() || told.filter(this::isRecent).isPresent()) {
             return;
@@ -165,7 +167,7 @@ public final class NoticeTopic implements Topic {
     }
 
     private boolean isRecent(Told told) {
-        return now().isBefore(told.time.plus(BETWEEN_NOTICES));
+        return Clocks.isRecent(told.time, BETWEEN_NOTICES, now());
     }
 
     private Instant now() {

@@ -6,6 +6,7 @@ import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
 import io.culver.model.Undelivered;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.past.history.PastLimits;
 import io.culver.node.frame.api.PrivateText;
 import io.culver.node.frame.api.Table;
@@ -158,7 +159,8 @@ public record UndeliveredMail(
     }
 
     private Instant since(AccountId account) {
-        return clock.instant().minus(Collections.min(List.of(LONGEST, retention.apply(account))));
+        return Clocks.steady(clock)
+                .ago(Collections.min(List.of(LONGEST, retention.apply(account))));
     }
 
     Round sweeping() {

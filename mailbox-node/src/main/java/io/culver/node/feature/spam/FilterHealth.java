@@ -1,6 +1,7 @@
 package io.culver.node.feature.spam;
 
 import io.culver.model.Doubling;
+import io.culver.model.time.Clocks;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,7 +24,7 @@ final class FilterHealth {
     private boolean isReportedAway;
 
     FilterHealth(Clock clock, MeterRegistry meters) {
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
         failures = meters.counter("culver_spam_failures_total");
         Gauge.builder("culver_spam_filter_away", this, it -> it.isAway() ? 1 : 0).register(meters);
     }

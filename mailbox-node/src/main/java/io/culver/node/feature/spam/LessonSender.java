@@ -7,6 +7,7 @@ import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Clock;
@@ -36,7 +37,7 @@ final class LessonSender {
     LessonSender(SpamFilter filter, ReadContents contents, Clock clock, MeterRegistry meters) {
         this.filter = filter;
         this.contents = contents;
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
         this.meters = meters;
         health = new FilterHealth(clock, meters);
     }

@@ -9,6 +9,7 @@ import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.webhook.DirectoryEvent.Change;
 import io.culver.node.feature.webhook.domain.EventKind;
 import io.culver.node.feature.webhook.domain.EventReceiver;
@@ -222,14 +223,15 @@ public final class DirectoryEvents implements DirectoryWatcher {
     void settleAbandoned(EventReceiver receiver) {
         for (RawJson entry : journal(receiver).head().intents()) {
             DirectoryEvent it = DirectoryEvent.of(new Journal.Numbered(0, entry));
-            if (now().isAfter(it.time().plus(ABANDONED))) {
+            if (Clocks.steady(node.clock()).isOlder(it.time(), ABANDONED)) {
                 settle(receiver, entry, isTrue(it));
             }
         }
     }
 
     void expire(EventReceiver receiver) {
-        journal(receiver).expire(now().minus(KEPT), DirectoryEvent.Expired.class);
+        journal(receiver)
+                .expire(Clocks.steady(node.clock()).ago(KEPT), DirectoryEvent.Expired.class);
     }
 
     private boolean isTrue(DirectoryEvent event) {

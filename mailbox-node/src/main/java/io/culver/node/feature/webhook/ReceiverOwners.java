@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.culver.model.DomainName;
 import io.culver.model.Secret;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.node.feature.webhook.feed.EventCaller;
 import io.culver.node.feature.webhook.feed.EventLimits;
@@ -13,7 +14,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** Lets a receiver be called only while its owner has the right to its events. Thread-safe. */
 public final class ReceiverOwners {
@@ -38,7 +38,7 @@ public final class ReceiverOwners {
         ends =
                 Caffeine.newBuilder()
                         .expireAfterWrite(EventLimits.BETWEEN_READS)
-                        .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
+                        .ticker(() -> Clocks.ticks(clock))
                         .executor(Runnable::run)
                         .build(it -> source.orElseThrow().end(it.owner, it.domain));
     }

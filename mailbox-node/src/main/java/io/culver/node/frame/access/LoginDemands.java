@@ -4,6 +4,7 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.model.Reason;
+import io.culver.model.time.ClockHistory;
 import io.culver.node.frame.api.Table;
 import java.time.Clock;
 import java.time.Duration;
@@ -60,12 +61,22 @@ public record LoginDemands(Registry registry, Clock clock) {
      * Refuses an authentication that may be older than demanded. OpenID Connect Core 1.0 §3.1.3.7
      */
     void checkSignOn(AccountId account, Optional<Instant> authenticated) {
-        Optional<Instant> since = of(account).signOn();
+        Optional<Instant> since = of(account).signOn().map(it -> notAhead(account, it));
         if (since.isPresent() && authenticated.filter(since.get()::isBefore).isEmpty()) {
             // Providers count whole seconds, and that of the demand itself is too early.
             long age = Duration.between(since.get(), clock.instant()).toSeconds() - 1;
             throw new Reason.LockedOut(Math.max(0, age)).refusal(authenticated);
         }
+    }
+
+    /** A demand that a wrong clock has put in the future could not be met until then. */
+    private Instant notAhead(AccountId account, Instant since) {
+        Instant now = clock.instant();
+        if (since.isBefore(now.plus(ClockHistory.TOLERANCE))) {
+            return since;
+        }
+        change(account, it -> new Demands(it.password(), it.signOn().map(_ -> now)));
+        return now;
     }
 
     private Optional<Instant> nowIf(boolean isDemanded) {

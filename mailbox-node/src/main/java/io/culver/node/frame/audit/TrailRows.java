@@ -7,6 +7,7 @@ import io.culver.mailbox.owner.DeletionGuard;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
 import io.culver.node.frame.api.Table;
 import java.time.Clock;
 import java.time.Duration;
@@ -178,7 +179,7 @@ public final class TrailRows {
     }
 
     private boolean isOld(long day) {
-        return day > dayOf(clock.instant()) + TrailLimits.DAYS;
+        return day > dayOf(Clocks.steady(clock).ago(Duration.ofDays(TrailLimits.DAYS)));
     }
 
     private static long dayOf(Instant time) {

@@ -11,6 +11,7 @@ import io.culver.model.DomainName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.time.Clocks;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Right;
 import io.culver.node.frame.api.SlicedTable;
@@ -273,9 +274,13 @@ public final class ChunkedFiles implements StoredFiles {
         }
     }
 
+    boolean hasExpired(Instant expires) {
+        return Clocks.steady(clock).isOlder(expires.minus(FileLimits.AGE), FileLimits.AGE);
+    }
+
     private void sweep(Table<Row> table) {
         table.stream()
-                .filter(it -> it.getValue().expires().isBefore(clock.instant()))
+                .filter(it -> hasExpired(it.getValue().expires()))
                 .forEach(it -> delete(it.getKey()));
     }
 

@@ -35,14 +35,14 @@ public record UploadedBlobs(ChunkedFiles files, Registry registry, Clock clock) 
         StoredFile file = writer.finish();
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         var upload = new Listed(new FileCipher(file).name(), size, now.plus(FileLimits.AGE));
-        table(user).update(user.toString(), row -> Optional.of(admit(upload, row, now)));
+        table(user).update(user.toString(), row -> Optional.of(admit(upload, row)));
         return file.value();
     }
 
     /** Returns the listing with this upload, and deletes the files that must make room for it. */
-    private Listing admit(Listed upload, Optional<Listing> row, Instant now) {
+    private Listing admit(Listed upload, Optional<Listing> row) {
         List<Listed> uploads = new ArrayList<>(row.map(Listing::uploads).orElse(List.of()));
-        uploads.removeIf(earlier -> earlier.expires.isBefore(now));
+        uploads.removeIf(earlier -> files.hasExpired(earlier.expires));
         while (!uploads.isEmpty() && !hasRoom(uploads, upload.size)) {
             files.delete(uploads.removeFirst().file);
         }

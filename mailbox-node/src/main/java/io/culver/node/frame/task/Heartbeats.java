@@ -2,6 +2,7 @@ package io.culver.node.frame.task;
 
 import io.culver.accounts.store.Registry;
 import io.culver.file.PrivateFiles;
+import io.culver.model.time.Clocks;
 import io.culver.node.frame.api.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,7 +80,7 @@ public final class Heartbeats {
 
     /** Renews the claims of this node, if that is due. */
     void renew(OpenTasks ofUsers) {
-        Instant now = clock.instant();
+        Instant now = Clocks.neverBack(clock).instant();
         if (Duration.between(renewed, now).abs().compareTo(TaskLimits.ROUND) >= 0) {
             var beat = new Beat(++count, Optional.of(ofUsers));
             beats.put(node(), beat);
@@ -100,7 +101,7 @@ public final class Heartbeats {
     }
 
     private boolean isValid() {
-        return clock.instant().isBefore(renewed.plus(TaskLimits.CLAIM));
+        return Clocks.neverBack(clock).instant().isBefore(renewed.plus(TaskLimits.CLAIM));
     }
 
     /** To be called when the node has no more tasks. */
@@ -124,7 +125,7 @@ public final class Heartbeats {
         if (!claiming.isEmpty()) {
             beats.all().forEach(it -> counts.put(it.getKey(), it.getValue().count()));
         }
-        Instant now = clock.instant();
+        Instant now = Clocks.monotonic(clock).instant();
         for (String node : claiming) {
             long seen = counts.getOrDefault(node, 0L);
             Sighting before = others.get(node);

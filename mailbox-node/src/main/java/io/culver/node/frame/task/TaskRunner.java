@@ -3,6 +3,7 @@ package io.culver.node.frame.task;
 import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
 import io.culver.model.MailError;
+import io.culver.model.time.Clocks;
 import io.culver.node.frame.api.RawJson;
 import java.time.Clock;
 import java.time.Duration;
@@ -103,7 +104,10 @@ final class TaskRunner implements AutoCloseable {
     private synchronized void pass(Pass pass) {
         saveRuns();
         boolean isDue =
-                Duration.between(queueRead, clock.instant()).abs().compareTo(TaskLimits.ROUND) >= 0;
+                Duration.between(queueRead, Clocks.monotonic(clock).instant())
+                                .abs()
+                                .compareTo(TaskLimits.ROUND)
+                        >= 0;
         if (isQueueChanged.getAndSet(false) || isDue || runs.isEmpty()) {
             claimWaiting();
         }
@@ -131,7 +135,7 @@ final class TaskRunner implements AutoCloseable {
     /** Reads the queue, and starts the tasks for which this node has room. */
     synchronized void claimWaiting() {
         if (!isClosed) {
-            queueRead = clock.instant();
+            queueRead = Clocks.monotonic(clock).instant();
             TaskQueue queue = rows.queue();
             Set<String> silent = heartbeats.silent(queue);
             unwritten.values().removeIf(queueRead.minus(TaskLimits.SWEEP)::isAfter);
@@ -274,7 +278,7 @@ final class TaskRunner implements AutoCloseable {
 
     /** The node that was starting it has died. A failed row keeps it from writing one after all. */
     private void dropIfAbandoned(TaskQueue.Entry entry) {
-        Instant now = clock.instant();
+        Instant now = Clocks.monotonic(clock).instant();
         if (now.isBefore(
                 unwritten.computeIfAbsent(entry.number(), _ -> now).plus(TaskLimits.SILENCE))) {
             return;

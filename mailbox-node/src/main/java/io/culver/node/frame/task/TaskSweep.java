@@ -1,6 +1,8 @@
 package io.culver.node.frame.task;
 
 import io.culver.mailbox.round.Round;
+import io.culver.model.time.Clocks;
+import io.culver.model.time.SteadyClock;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -12,24 +14,24 @@ final class TaskSweep {
     private TaskSweep() {}
 
     static Round round(TaskRows rows, Clock clock) {
-        return Round.every(
-                TaskLimits.SWEEP_CHECK, "ended-tasks", _ -> runIfDue(rows, clock.instant()));
+        return Round.every(TaskLimits.SWEEP_CHECK, "ended-tasks", _ -> runIfDue(rows, clock));
     }
 
-    static void runIfDue(TaskRows rows, Instant time) {
+    static void runIfDue(TaskRows rows, Clock clock) {
         TaskQueue seen = rows.queue();
-        Instant now = time.truncatedTo(ChronoUnit.MILLIS);
-        if (seen.sections().isEmpty() || now.isBefore(seen.swept().plus(TaskLimits.SWEEP))) {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+        if (seen.sections().isEmpty() || Clocks.isRecent(seen.swept(), TaskLimits.SWEEP, now)) {
             return;
         }
         TaskQueue queue =
                 rows.changeQueue(it -> it.swept().equals(seen.swept()) ? it.sweptAt(now) : it);
         if (queue.swept().equals(now)) {
-            run(rows, queue, now);
+            run(rows, queue, clock);
         }
     }
 
-    static void run(TaskRows rows, TaskQueue queue, Instant now) {
+    static void run(TaskRows rows, TaskQueue queue, Clock clock) {
+        SteadyClock steady = Clocks.steady(clock);
         for (long section : queue.sections()) {
             var kept = new AtomicLong(queue.count(it -> TaskRows.section(it.number()) == section));
             var deleted = new AtomicLong();
@@ -37,7 +39,7 @@ final class TaskSweep {
                     .forEach(row -> {
                         boolean isCrowdedOut = row.number() <= queue.last() - TaskLimits.KEPT_TASKS;
                         if (row.ended()
-                                .filter(it -> isCrowdedOut || now.isAfter(it.plus(TaskLimits.KEPT)))
+                                .filter(it -> isCrowdedOut || steady.isOlder(it, TaskLimits.KEPT))
                                 .isPresent()) {
                             rows.delete(row.number());
                             deleted.incrementAndGet();

@@ -11,6 +11,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.testkit.ManualClock;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -42,6 +43,16 @@ class LoginDemandsTest {
         clock.advance(Duration.ofDays(1_000));
         demands.checkSignOn(ADA, Optional.of(lockOut.plusSeconds(1)));
         assertEquals(86_399_999, maxAgeAfter(lockOut));
+    }
+
+    @Test
+    void aLockOutFromAClockThatWasAheadCanBeMet() {
+        new LoginDemands(registry, Clock.offset(clock, Duration.ofDays(365)))
+                .demandSignOn(ADA, true);
+        assertEquals(0, maxAgeAfter(clock.instant()));
+
+        clock.advance(Duration.ofSeconds(5));
+        demands.checkSignOn(ADA, Optional.of(clock.instant()));
     }
 
     @Test

@@ -263,11 +263,11 @@ class TasksTest extends TaskFixture {
         TaskRows rows = node.tasks().rows();
         node.run(OPERATOR, new CancelTask(node.start(OPERATOR, Count.of(ADA, 1))));
         clock.advance(TaskLimits.KEPT);
-        TaskSweep.run(rows, rows.queue(), clock.instant());
+        TaskSweep.run(rows, rows.queue(), clock);
         assertEquals(List.of(1L), listed(node, OPERATOR, 10));
 
         clock.advance(Duration.ofSeconds(1));
-        TaskSweep.runIfDue(rows, clock.instant());
+        TaskSweep.runIfDue(rows, clock);
         assertTrue(rows.queue().sections().isEmpty());
         assertEquals(Optional.empty(), rows.find(1));
     }
@@ -290,7 +290,7 @@ class TasksTest extends TaskFixture {
                     node.run(OPERATOR, new CancelTask(node.start(OPERATOR, Count.of(ADA, 1))))
                             .task());
         }
-        TaskSweep.run(rows, rows.queue(), clock.instant());
+        TaskSweep.run(rows, rows.queue(), clock);
         assertEquals(expected, listed(node, OPERATOR, 7), "the one that waits stays");
         assertEquals(expected, listed(node, OPERATOR, 1000));
     }

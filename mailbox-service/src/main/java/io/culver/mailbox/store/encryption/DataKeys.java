@@ -8,6 +8,8 @@ import io.culver.mailbox.store.KeyChain;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.time.ClockHistory;
+import io.culver.model.time.Clocks;
 import io.culver.storage.codec.MasterKeys;
 import io.culver.storage.codec.SealingKey;
 import java.time.Duration;
@@ -73,8 +75,12 @@ final class DataKeys implements Encryption {
         return config.clock().instant();
     }
 
+    private Instant cacheTime() {
+        return Clocks.neverBack(config.clock()).instant();
+    }
+
     private Optional<Known> cached(AccountId account) {
-        return Optional.ofNullable(cache.get(account)).filter(it -> now().isBefore(it.until));
+        return Optional.ofNullable(cache.get(account)).filter(it -> cacheTime().isBefore(it.until));
     }
 
     /**
@@ -85,14 +91,24 @@ final class DataKeys implements Encryption {
             return Optional.empty();
         }
         Known known = cached(account).or(() -> load(account)).orElseGet(() -> noteAbsence(account));
-        return known.key.filter(_ -> !now().isBefore(known.usedFrom));
+        return known.key.filter(_ -> !isAwaited(known.usedFrom));
+    }
+
+    /**
+     * A time that is further ahead than any delay shows a wrong clock, which must not stop
+     * encryption.
+     */
+    private boolean isAwaited(Instant usedFrom) {
+        Instant now = now();
+        return now.isBefore(usedFrom)
+                && usedFrom.isBefore(now.plus(config.delay()).plus(ClockHistory.TOLERANCE));
     }
 
     private Known noteAbsence(AccountId account) {
         if (chain().isPresent()) {
             requireNoneLost(account);
         }
-        var absent = new Known(Optional.empty(), Instant.EPOCH, now().plus(ABSENCE_KEPT));
+        var absent = new Known(Optional.empty(), Instant.EPOCH, cacheTime().plus(ABSENCE_KEPT));
         cache.put(account, absent);
         return absent;
     }
@@ -147,7 +163,7 @@ final class DataKeys implements Encryption {
                 new Known(
                         Optional.of(decrypt(stored.get())),
                         stored.get().usedFrom(),
-                        now().plus(KEY_KEPT));
+                        cacheTime().plus(KEY_KEPT));
         // The key of an erased account can be deleted, and the account can return with another one.
         if (stored.get().unusedSince().isEmpty()) {
             cache.put(account, known);

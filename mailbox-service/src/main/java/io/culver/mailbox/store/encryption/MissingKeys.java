@@ -4,6 +4,7 @@ import io.culver.mailbox.store.Encryption;
 import io.culver.model.AccountId;
 import io.culver.model.Cause;
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +34,7 @@ final class MissingKeys {
     private final Clock clock;
 
     MissingKeys(Clock clock) {
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
     }
 
     /**

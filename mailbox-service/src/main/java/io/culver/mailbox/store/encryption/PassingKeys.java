@@ -2,6 +2,7 @@ package io.culver.mailbox.store.encryption;
 
 import io.culver.mailbox.store.KeyChain;
 import io.culver.model.Octets;
+import io.culver.model.time.Clocks;
 import io.culver.storage.codec.SealingKey;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -36,7 +37,7 @@ final class PassingKeys {
     }
 
     private Optional<SealingKey> active() {
-        Instant now = config.clock().instant();
+        Instant now = Clocks.neverBack(config.clock()).instant();
         Optional<Active> known = active.filter(it -> now.isBefore(it.until)).or(() -> load(now));
         active = known;
         return known.map(Active::key);

@@ -1,5 +1,6 @@
 package io.culver.standalone.server.netty;
 
+import io.culver.model.time.Clocks;
 import io.culver.proto.trust.ProcessRole;
 import io.grpc.ChannelCredentials;
 import io.grpc.ServerCredentials;
@@ -125,8 +126,8 @@ public final class ServiceTls implements AutoCloseable {
     }
 
     private void warn() {
-        Instant now = clock.instant();
-        if (current.pair().isLate(now) && !now.isBefore(nextWarning)) {
+        Instant now = Clocks.monotonic(clock).instant();
+        if (current.pair().isLate(clock.instant()) && !now.isBefore(nextWarning)) {
             nextWarning = now.plus(WARNINGS);
             log.atWarn()
                     .addKeyValue("certificate", files.own().chain())

@@ -1,6 +1,7 @@
 package io.culver.node.feature.bucket.access;
 
 import io.culver.mailbox.limits.ObjectLimits;
+import io.culver.model.time.Clocks;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;
@@ -50,7 +51,7 @@ public final class BucketWatch {
      */
     BucketWatch(BucketCheck check, Clock clock, Duration round, MeterRegistry meters) {
         this.check = check;
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
         this.remembered = round.multipliedBy(2).plus(ObjectLimits.CHECK_INTERVAL);
         for (BucketFault kind : BucketFault.values()) {
             Gauge.builder(

@@ -3,12 +3,16 @@ package io.culver.node.feature.bucket.access;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.Store;
+import io.culver.model.time.ClockHistory;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.bucket.domain.ObjectTimes;
 import io.culver.storage.bucket.Bucket;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
@@ -80,6 +84,21 @@ public record ObjectEnvironment(
     /** The time, as exactly as it is stored. */
     public Instant now() {
         return Instant.ofEpochMilli(clock.millis());
+    }
+
+    /** Whether a wait that protects mail is over. */
+    public boolean hasPassed(Duration wait, Instant since) {
+        return Clocks.steady(clock).hasPassed(wait, since);
+    }
+
+    /**
+     * When to check again a wait that is not over. After a jump of the clock, that is an estimate.
+     */
+    public Instant endOf(Duration wait, Instant since) {
+        Instant byClock = since.plus(wait);
+        return byClock.isAfter(now())
+                ? byClock
+                : now().plus(Collections.min(List.of(wait, ClockHistory.TOLERANCE)));
     }
 
     /** How the buckets could lose mail, as of their last check. */

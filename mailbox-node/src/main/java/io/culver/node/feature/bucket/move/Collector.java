@@ -117,9 +117,7 @@ public final class Collector {
                 if (named.contains(object.id())) {
                     continue;
                 }
-                if (known.containsKey(object.id())
-                        && !since.plus(environment.times().keep()).isAfter(begun)
-                        && mayDelete()) {
+                if (known.containsKey(object.id()) && isDue(since) && mayDelete()) {
                     bucket.delete(object.toString());
                     deleted.increment();
                 } else if (next.size() < ObjectLimits.UNNAMED) {
@@ -129,6 +127,12 @@ public final class Collector {
             if (!next.equals(known)) {
                 environment.records().setUnnamed(account, index, next);
             }
+        }
+
+        private boolean isDue(Instant unnamedSince) {
+            Duration keep = environment.times().keep();
+            return !unnamedSince.plus(keep).isAfter(begun)
+                    && environment.hasPassed(keep, unnamedSince);
         }
 
         /** A damaged label fails: it may name anything. */

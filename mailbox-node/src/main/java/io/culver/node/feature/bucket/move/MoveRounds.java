@@ -10,10 +10,12 @@ import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
 import io.culver.node.feature.bucket.domain.ObjectName;
 import io.culver.storage.bucket.BucketException;
 import io.micrometer.core.instrument.Counter;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -92,7 +94,8 @@ public final class MoveRounds {
 
     private void moveAndCollect(Pass pass) {
         pass.mayTake(environment.times().round());
-        Instant begun = environment.now();
+        Clock clock = Clocks.monotonic(environment.clock());
+        Instant begun = clock.instant();
         try {
             environment.watch().requireSound();
             if (mover.isMoving()) {
@@ -100,12 +103,8 @@ public final class MoveRounds {
             }
             collect(pass);
             rounds.increment();
-            pass.nextAfter(
-                    atMostRound(
-                            environment
-                                    .times()
-                                    .round()
-                                    .minus(Duration.between(begun, environment.now()))));
+            Duration taken = Duration.between(begun, clock.instant());
+            pass.nextAfter(atMostRound(environment.times().round().minus(taken)));
         } catch (BucketException e) {
             environment.watch().failed(e);
         } catch (RuntimeException e) {

@@ -292,9 +292,9 @@ public final class Mover {
         }
 
         private boolean hasSettled(Parcel parcel) {
-            Instant due = parcel.since().plus(environment.times().settle());
-            if (parcel.stage() == Stage.WRITTEN && due.isAfter(environment.now())) {
-                visit.waitsUntil(due);
+            Duration wait = environment.times().settle();
+            if (parcel.stage() == Stage.WRITTEN && !environment.hasPassed(wait, parcel.since())) {
+                visit.waitsUntil(environment.endOf(wait, parcel.since()));
                 return false;
             }
             return parcel.stage() == Stage.WRITTEN;

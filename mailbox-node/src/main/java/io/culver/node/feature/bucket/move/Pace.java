@@ -2,6 +2,7 @@ package io.culver.node.feature.bucket.move;
 
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.work.Step;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +37,7 @@ final class Pace {
     }
 
     private synchronized Duration reserve(long octets) {
-        Instant now = environment.clock().instant();
+        Instant now = Clocks.monotonic(environment.clock()).instant();
         boolean isSetBack = next.isAfter(now.plusSeconds(1));
         Instant begin = next.isBefore(now) || isSetBack ? now : next;
         next =

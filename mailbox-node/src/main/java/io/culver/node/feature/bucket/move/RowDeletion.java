@@ -12,6 +12,7 @@ import io.culver.node.feature.bucket.domain.PackedMessage;
 import io.culver.node.feature.bucket.domain.Parcel;
 import io.culver.node.feature.bucket.domain.Parcel.Stage;
 import io.culver.storage.NeedsBucket;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +50,9 @@ final class RowDeletion {
                 || parcel.copies() < environment.buckets().size()) {
             return;
         }
-        Instant due = parcel.since().plus(environment.times().deleteAfter());
-        if (parcel.stage() == Stage.INSTALLED && due.isAfter(environment.now())) {
-            visit.waitsUntil(due);
+        Duration wait = environment.times().deleteAfter();
+        if (parcel.stage() == Stage.INSTALLED && !environment.hasPassed(wait, parcel.since())) {
+            visit.waitsUntil(environment.endOf(wait, parcel.since()));
             return;
         }
         Optional<SlimMetas> slimming = environment.store().messages().slimMetas();
@@ -147,7 +148,11 @@ final class RowDeletion {
     }
 
     private boolean isLate(Instant leased) {
-        return environment.now().isAfter(leased.plus(environment.times().lease().dividedBy(2)));
+        // The lease may also have run out if the clock was set back.
+        return Duration.between(leased, environment.now())
+                        .abs()
+                        .compareTo(environment.times().lease().dividedBy(2))
+                > 0;
     }
 
     /** Records that all rows are deleted, unless the label no longer has this lease. */

@@ -5,12 +5,12 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Weigher;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.model.AccountId;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
 import io.culver.node.feature.bucket.domain.Label;
 import io.culver.storage.codec.SealingKey;
 import java.time.Clock;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The labels and account keys that readers have used in the last minute. They may be stale: who
@@ -49,7 +49,7 @@ final class KnownLabels {
     static Caffeine<Object, Object> cache(Clock clock) {
         return Caffeine.newBuilder()
                 .expireAfterWrite(ObjectLimits.CACHED)
-                .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
+                .ticker(() -> Clocks.ticks(clock))
                 .executor(Runnable::run);
     }
 

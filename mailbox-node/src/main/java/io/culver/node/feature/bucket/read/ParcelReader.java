@@ -5,6 +5,7 @@ import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
 import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.node.feature.bucket.domain.Label;
@@ -60,11 +61,11 @@ final class ParcelReader {
      */
     Result read(AccountId account, List<Chunk> wanted) {
         Map<EmailId, Octets> found = HashMap.newHashMap(wanted.size());
-        Instant end = environment.now().plus(ObjectLimits.RETRY_TIME);
+        Instant end = Clocks.monotonic(environment.clock()).instant().plus(ObjectLimits.RETRY_TIME);
         List<Chunk> rest = wanted;
         boolean isAway = false;
         for (int attempt = 0; attempt < ObjectLimits.READ_ATTEMPTS && !rest.isEmpty(); attempt++) {
-            if (isAway && environment.now().isAfter(end)) {
+            if (isAway && Clocks.monotonic(environment.clock()).instant().isAfter(end)) {
                 break;
             }
             Optional<SealingKey> key =

@@ -5,6 +5,7 @@ import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.work.Step;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.bucket.domain.Extent;
 import io.culver.storage.Parallel;
 import java.time.Clock;
@@ -50,7 +51,7 @@ final class Ranges {
     Ranges(BucketReads reads, Executor threads, Clock clock, long octetsMax) {
         this.reads = reads;
         this.threads = threads;
-        this.clock = clock;
+        this.clock = Clocks.neverBack(clock);
         this.octetsMax = octetsMax;
     }
 

@@ -1,5 +1,7 @@
 package io.culver.node.feature.hold.store;
 
+import io.culver.model.time.RunningTime;
+import io.culver.model.time.SteadyClock;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -14,7 +16,7 @@ public record Countdown(Instant began, Instant seen, long seconds) {
     public static final Duration LENGTH = Duration.ofDays(30);
 
     /** Readings that are further apart are a jump. */
-    public static final Duration LONGEST_STEP = Duration.ofHours(36);
+    public static final Duration LONGEST_STEP = RunningTime.LONGEST_STEP;
 
     public static Countdown begin(Instant now) {
         return new Countdown(now, now, 0);
@@ -34,6 +36,11 @@ public record Countdown(Instant began, Instant seen, long seconds) {
 
     public boolean isOver() {
         return daysLeft() == 0;
+    }
+
+    /** Also without the shorter jumps and outages, which this record cannot tell from time. */
+    public boolean isOver(SteadyClock clock) {
+        return isOver() && clock.hasPassed(LENGTH, began);
     }
 
     /** Rounded up. */

@@ -3,6 +3,7 @@ package io.culver.node.feature.jmap.push;
 import io.culver.model.AccountId;
 import io.culver.model.email.HashedState;
 import io.culver.model.email.ObjectIds;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.webhook.feed.EventCaller;
 import java.time.Instant;
 import java.util.HashMap;
@@ -43,7 +44,7 @@ final class OwedPushes {
     }
 
     private Instant now() {
-        return subscriptions.environment().node().clock().instant();
+        return Clocks.monotonic(subscriptions.environment().node().clock()).instant();
     }
 
     boolean isEmpty() {

@@ -135,8 +135,9 @@ public final class PushGuests {
     }
 
     private Stream<Guest> lasting(Optional<Listed> row) {
-        Instant now = subscriptions.now();
-        return row.stream().flatMap(it -> it.guests.stream()).filter(it -> it.until.isAfter(now));
+        return row.stream()
+                .flatMap(it -> it.guests.stream())
+                .filter(it -> !subscriptions.steady().isOver(it.until, PushLimits.MARKED));
     }
 
     /**

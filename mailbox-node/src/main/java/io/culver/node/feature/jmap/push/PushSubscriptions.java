@@ -10,6 +10,8 @@ import io.culver.model.MailException;
 import io.culver.model.email.PushSubscription;
 import io.culver.model.email.SetError;
 import io.culver.model.login.Identity;
+import io.culver.model.time.Clocks;
+import io.culver.model.time.SteadyClock;
 import io.culver.node.frame.api.Table;
 import io.culver.storage.catalogue.SectionName;
 import java.nio.charset.StandardCharsets;
@@ -64,6 +66,10 @@ public final class PushSubscriptions {
         return environment.node().clock().instant().truncatedTo(ChronoUnit.SECONDS);
     }
 
+    SteadyClock steady() {
+        return Clocks.steady(environment.node().clock());
+    }
+
     /** Each row is sealed, as it has addresses and keys. */
     private Table<Row> table(SectionName section) {
         return new Table<>(
@@ -104,11 +110,14 @@ public final class PushSubscriptions {
         var subscriptions = new ArrayList<>(stored.map(Row::subscriptions).orElse(List.of()));
         var created = new ArrayList<>(stored.map(Row::created).orElse(List.of()));
         subscriptions.removeIf(this::hasExpired);
-        created.removeIf(time -> time.plus(Duration.ofHours(1)).isBefore(now()));
+        created.removeIf(
+                time -> Duration.between(time, now()).abs().compareTo(Duration.ofHours(1)) > 0);
 
+        List<StoredPush> before = List.copyOf(subscriptions);
         var row = new Row(subscriptions, created);
         edit.accept(row);
-        subscriptions.removeIf(this::hasExpired); // the edit may have set an expiry in the past
+        // The edit may have set an expiry in the past.
+        subscriptions.removeIf(it -> !before.contains(it) && !it.terms().expires().isAfter(now()));
         return subscriptions.isEmpty() && created.isEmpty() ? Optional.empty() : Optional.of(row);
     }
 
@@ -149,7 +158,7 @@ public final class PushSubscriptions {
     }
 
     private boolean hasExpired(StoredPush push) {
-        return !push.terms().expires().isAfter(now());
+        return steady().isOver(push.terms().expires(), PushLimits.AGE);
     }
 
     private static boolean belongsTo(StoredPush push, String credential) {

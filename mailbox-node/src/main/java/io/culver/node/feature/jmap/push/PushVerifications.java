@@ -1,6 +1,7 @@
 package io.culver.node.feature.jmap.push;
 
 import io.culver.model.AccountId;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.webhook.feed.EventCaller;
 import io.culver.storage.Parallel;
 import java.time.Instant;
@@ -45,7 +46,7 @@ final class PushVerifications {
     private PushThreads.Worker<EventCaller.Refusal> worker(Unverified which) {
         var attempts = new PushAttempts();
         return first -> {
-            Instant now = subscriptions.now();
+            Instant now = Clocks.monotonic(subscriptions.environment().node().clock()).instant();
             if (!attempts.isDue(now)) {
                 return true;
             }

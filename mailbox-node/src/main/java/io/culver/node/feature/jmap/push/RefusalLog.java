@@ -2,10 +2,10 @@ package io.culver.node.feature.jmap.push;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.webhook.feed.EventCaller;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +19,7 @@ public final class RefusalLog {
         logged =
                 Caffeine.newBuilder()
                         .maximumSize(PushLimits.SERVICES)
-                        .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
+                        .ticker(() -> Clocks.ticks(clock))
                         .expireAfterWrite(Duration.ofMinutes(1))
                         .build();
     }

@@ -12,6 +12,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
+import io.culver.model.time.Clocks;
 import io.culver.node.frame.api.Table;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -24,7 +25,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +56,7 @@ public final class VapidKey {
         tokens =
                 Caffeine.newBuilder()
                         .maximumSize(PushLimits.SERVICES)
-                        .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
+                        .ticker(() -> Clocks.ticks(clock))
                         .expireAfterWrite(PushLimits.TOKEN_USE)
                         .build();
     }

@@ -31,15 +31,14 @@ public record SentCounts(Registry registry, int perHour) {
                 .update(account.toString(), row -> Optional.of(plus(row, minute, recipients)));
     }
 
-    /**
-     * Adds to the count of a minute, and drops the minutes that are more than an hour before it.
-     */
+    /** Adds to the count of a minute, and drops the minutes that are more than an hour from it. */
     private Hour plus(Optional<Hour> row, Instant minute, int recipients) {
         NavigableMap<Instant, Integer> counts = new TreeMap<>(Map.of(minute, recipients));
         for (Minute stored : row.map(Hour::minutes).orElse(List.of())) {
             counts.merge(stored.begin, stored.recipients, Integer::sum);
         }
         counts.headMap(minute.minus(Duration.ofHours(1))).clear();
+        counts.tailMap(minute.plus(Duration.ofHours(1))).clear(); // from a wrong clock
 
         long total = counts.values().stream().mapToLong(Integer::longValue).sum();
         if (recipients > 0 && total > perHour) {

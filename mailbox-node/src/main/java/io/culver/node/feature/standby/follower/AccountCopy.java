@@ -185,7 +185,7 @@ record AccountCopy(
 
     @Override
     public boolean isOverdue() {
-        return deadline.hasPassed(node.now())
+        return deadline.hasPassed(node.monotonicNow())
                 || node.here().site().known().role() != SiteRole.STANDBY;
     }
 

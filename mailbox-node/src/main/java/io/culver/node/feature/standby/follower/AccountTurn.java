@@ -147,7 +147,7 @@ final class AccountTurn {
 
     /** Leaves the account out, so that the turn can continue after its pass. */
     boolean tryToDetach() {
-        return deadline.tryToDetach(this::leaveOut, node::now);
+        return deadline.tryToDetach(this::leaveOut, node::monotonicNow);
     }
 
     private void leaveOut() {

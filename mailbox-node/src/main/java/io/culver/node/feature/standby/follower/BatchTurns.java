@@ -55,7 +55,7 @@ final class BatchTurns {
 
     private Assignment.Result takeUnclaimed() {
         LeftOutRows.requireStandby(node.here());
-        Instant begun = node.now();
+        Instant begun = node.monotonicNow();
         List<Assignment.Outcome> outcomes = new ArrayList<>();
         List<Assignment.Item> own = new ArrayList<>();
         for (Assignment.Item item : batch.items()) {
@@ -77,7 +77,7 @@ final class BatchTurns {
         } finally {
             own.forEach(it -> running.release(it.key()));
         }
-        if (node.now().isAfter(begun.plus(SiteLimits.TURN))) {
+        if (node.monotonicNow().isAfter(begun.plus(SiteLimits.TURN))) {
             compareIfOvertaken(own);
         }
         node.core().node().meters().counter("culver_site_turns_total").increment(own.size());
@@ -110,7 +110,7 @@ final class BatchTurns {
                         each(turns, AccountTurn::prepare).stream()
                                 .flatMap(Optional::stream)
                                 .toList());
-        Instant late = node.now().plus(SiteLimits.TURN);
+        Instant late = node.monotonicNow().plus(SiteLimits.TURN);
         return each(
                 turns,
                 it -> takeAccount(it, Optional.ofNullable(fetched.get(it.key().id())), late));
@@ -138,7 +138,7 @@ final class BatchTurns {
         if (turn.isCatchingUp() && fetched.filter(BatchTurns::needsNoOtherCall).isPresent()) {
             return turn.take(fetched);
         }
-        if (turn.wasLeftOut() && node.now().isAfter(late)) {
+        if (turn.wasLeftOut() && node.monotonicNow().isAfter(late)) {
             return Assignment.Outcome.unconfirmed(turn.key(), Assignment.Ending.LEFT_OUT);
         }
         return running.takeBriefly(turn, fetched);

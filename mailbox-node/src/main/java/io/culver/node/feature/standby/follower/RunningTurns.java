@@ -1,5 +1,6 @@
 package io.culver.node.feature.standby.follower;
 
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
@@ -28,7 +29,7 @@ final class RunningTurns {
     private final Set<RecordKey> detached = ConcurrentHashMap.newKeySet();
 
     RunningTurns(Clock clock) {
-        this.clock = clock;
+        this.clock = Clocks.monotonic(clock);
     }
 
     /** Runs the work on a batch once the node has room for its answers. */

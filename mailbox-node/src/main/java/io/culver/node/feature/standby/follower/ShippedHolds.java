@@ -5,6 +5,8 @@ import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
+import io.culver.model.time.Clocks;
+import io.culver.model.time.SteadyClock;
 import io.culver.node.feature.hold.store.Countdown;
 import io.culver.node.feature.hold.store.Hold;
 import io.culver.node.feature.hold.store.Holds;
@@ -137,10 +139,11 @@ public record ShippedHolds(StandbyNode node) {
         Table<Countdown> rows = countdowns(account);
         rows.replaceIfDamaged(account.toString(), () -> Countdown.begin(time));
         boolean isShipped = node.records().row(HoldRows.keyOf(account)).isPresent();
+        SteadyClock steady = Clocks.steady(node.core().node().clock());
         UnaryOperator<Countdown> advance = it -> it.isOver() ? it : it.at(time);
         rows.update(
                 account.toString(),
-                row -> row.map(advance).filter(it -> isShipped || !it.isOver()));
+                row -> row.map(advance).filter(it -> isShipped || !it.isOver(steady)));
     }
 
     private List<Registry.Row> page(SectionName section, String after) {

@@ -7,6 +7,7 @@ import io.culver.mailbox.work.Step;
 import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.model.Secret;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.standby.link.FormerPrimary;
 import io.culver.node.feature.standby.link.Invitation;
 import io.culver.node.feature.standby.link.LinkFailure;
@@ -87,6 +88,11 @@ public final class StandbyNode {
 
     public Instant now() {
         return core.node().clock().instant();
+    }
+
+    /** For time limits only. */
+    Instant monotonicNow() {
+        return Clocks.monotonic(core.node().clock()).instant();
     }
 
     public UUID newId() {

@@ -3,6 +3,7 @@ package io.culver.node.feature.standby.store;
 import io.culver.mailbox.store.RetentionSetting;
 import io.culver.mailbox.store.RetentionSettings;
 import io.culver.model.AccountId;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.standby.link.FormerPrimary;
 import io.culver.node.feature.standby.link.RecordKey;
 import io.culver.node.feature.standby.link.SiteLimits;
@@ -53,12 +54,19 @@ record GuardedRetentions(
         if (fork.isEmpty()) {
             return usual;
         }
-        Duration needed = Duration.between(fork.get(), clock.instant()).plus(SiteLimits.CLOCKS);
+        Duration needed = periodBackTo(fork.get()).plus(SiteLimits.CLOCKS);
         RetentionSetting own =
                 usual.orElse(new RetentionSetting(Optional.empty(), Instant.EPOCH, Instant.EPOCH));
         return own.period().orElse(standard).compareTo(needed) >= 0
                 ? usual
                 : Optional.of(new RetentionSetting(Optional.of(needed), own.changed(), own.from()));
+    }
+
+    /** A clock that is behind shows too short a time. */
+    private Duration periodBackTo(Instant time) {
+        Duration byClock = Duration.between(time, clock.instant()).abs();
+        Duration missing = Duration.between(time, Clocks.steady(clock).ago(byClock));
+        return missing.isPositive() ? byClock.plus(missing) : byClock;
     }
 
     private Optional<RetentionSetting> ofRole(AccountId account) {
@@ -68,7 +76,8 @@ record GuardedRetentions(
         if (site.serves()
                 && site.promotion()
                         .filter(it ->
-                                now.isBefore(it.time().plus(SiteLimits.HISTORY_AFTER_PROMOTION)))
+                                !Clocks.steady(clock)
+                                        .hasPassed(SiteLimits.HISTORY_AFTER_PROMOTION, it.time()))
                         .isEmpty()) {
             return own;
         }

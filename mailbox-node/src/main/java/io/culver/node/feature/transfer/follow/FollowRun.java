@@ -12,6 +12,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.model.Uidls;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.transfer.follow.SourceAccount.Folder;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -62,8 +63,8 @@ public final class FollowRun {
         this.source = source;
         this.opens = opens;
         whole = services.owners().wholeState(entry.account());
-        saved = services.clock().instant();
-        account = new AccountCopy(source, stored.state(), saved);
+        saved = Clocks.monotonic(services.clock()).instant();
+        account = new AccountCopy(source, stored.state(), services.clock().instant());
         nextEmail = stored.state().nextEmail().value();
         uidls = services.uidls().read(entry.account());
         long unchanged =
@@ -131,7 +132,10 @@ public final class FollowRun {
     /** Begins a wanted message. */
     public void start(Uid uid, DataSize size) {
         FolderContents folder = current();
-        if (!opens && services.clock().instant().isAfter(saved.plus(SAVE_INTERVAL))) {
+        if (!opens
+                && Clocks.monotonic(services.clock())
+                        .instant()
+                        .isAfter(saved.plus(SAVE_INTERVAL))) {
             folder.finish();
             account.put(folder.copy(), true);
             save(stored.state().nextEmail().value());
@@ -197,7 +201,7 @@ public final class FollowRun {
                                 entry,
                                 source.quota(),
                                 () -> whole.replace(stored, next, Head.Status.FOLLOWING));
-        saved = services.clock().instant();
+        saved = Clocks.monotonic(services.clock()).instant();
     }
 
     /**

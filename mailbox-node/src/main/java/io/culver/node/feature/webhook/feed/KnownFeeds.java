@@ -3,6 +3,7 @@ package io.culver.node.feature.webhook.feed;
 import io.culver.model.DomainName;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.webhook.domain.AccountPositions;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import java.time.Duration;
@@ -52,7 +53,7 @@ final class KnownFeeds {
                     known.begun.expiries == expiries.get()
                             && !known.begun.time.equals(Instant.EPOCH);
             if (isUsable
-                    && Duration.between(failed, node.clock().instant())
+                    && Duration.between(failed, Clocks.neverBack(node.clock()).instant())
                                     .abs()
                                     .compareTo(EventLimits.BETWEEN_READS)
                             < 0) {
@@ -64,19 +65,22 @@ final class KnownFeeds {
                 if (!isUsable || !failure.isTemporary()) {
                     throw failure;
                 }
-                failed = node.clock().instant();
+                failed = Clocks.neverBack(node.clock()).instant();
                 return known.feeds;
             }
         }
 
         boolean isOlderThan(Duration age) {
-            return Duration.between(known.begun.time, node.clock().instant()).abs().compareTo(age)
+            return Duration.between(known.begun.time, Clocks.neverBack(node.clock()).instant())
+                            .abs()
+                            .compareTo(age)
                     >= 0;
         }
 
         boolean isUnused() {
             Duration time = EventLimits.DOMAIN_KEPT.multipliedBy(2);
-            return isOlderThan(time) && failed.plus(time).isBefore(node.clock().instant());
+            return isOlderThan(time)
+                    && failed.plus(time).isBefore(Clocks.neverBack(node.clock()).instant());
         }
 
         boolean needsReading(Duration kept) {
@@ -147,7 +151,7 @@ final class KnownFeeds {
     }
 
     private Begin begin() {
-        return new Begin(node.clock().instant(), expiries.get());
+        return new Begin(Clocks.neverBack(node.clock()).instant(), expiries.get());
     }
 
     private void readCommon() {

@@ -1,6 +1,7 @@
 package io.culver.node.feature.webhook.feed;
 
 import io.culver.model.MailException;
+import io.culver.model.time.Clocks;
 import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.proto.log.LogText;
 import java.time.Clock;
@@ -44,7 +45,7 @@ final class ReceiverHealth {
 
     void refused(EventCaller.Refusal refusal) {
         synchronized (this) {
-            Instant now = clock.instant();
+            Instant now = Clocks.monotonic(clock).instant();
             if (failingSince.isEmpty()) {
                 failingSince = Optional.of(now);
                 nextCall = now;
@@ -57,7 +58,7 @@ final class ReceiverHealth {
 
     /** Whether the sender that asks may make the next call now. */
     synchronized boolean takeCall() {
-        Instant now = clock.instant();
+        Instant now = Clocks.monotonic(clock).instant();
         if (failingSince.isEmpty()) {
             return true;
         }
@@ -80,7 +81,7 @@ final class ReceiverHealth {
 
     /** Logs and stores an error, unless there was one a moment ago. */
     void report(String reason) {
-        Instant now = clock.instant();
+        Instant now = Clocks.monotonic(clock).instant();
         if (!isDue(now)) {
             return;
         }
@@ -90,7 +91,7 @@ final class ReceiverHealth {
                 .addKeyValue("reason", shown)
                 .log("Receiver does not get its events; they wait and are sent again");
         try {
-            stored.note(receiver, new EventReceiver.Failure(now, shown));
+            stored.note(receiver, new EventReceiver.Failure(clock.instant(), shown));
         } catch (MailException failure) {
             log.atDebug().setCause(failure).log("Error of a receiver not stored");
         }

@@ -6,11 +6,11 @@ import io.culver.mailbox.store.LogPosition;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.login.PastNames;
+import io.culver.model.time.Clocks;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +31,7 @@ final class RecentEvents {
                         .maximumWeight(EventLimits.RECENT_EVENTS)
                         .weigher((AccountId _, Commits it) -> 1 + it.events.size())
                         .expireAfterWrite(EventLimits.RECENT_TIME)
-                        .ticker(() -> TimeUnit.MILLISECONDS.toNanos(node.clock().millis()))
+                        .ticker(() -> Clocks.ticks(node.clock()))
                         .executor(Runnable::run)
                         .build();
     }
