@@ -37,6 +37,15 @@ public record RetainedPast(
     }
 
     /**
+     * Whether at least {@code count} archives have changes that are not hidden. So the answer is
+     * the same with and without a legal hold.
+     */
+    public boolean shows(int count) {
+        return archives.size() >= count
+                && archives.get(archives.size() - count).last().isAfter(hidden);
+    }
+
+    /**
      * An unfinished sweep of the changes up to {@code end}, which has deleted its contents up to an
      * email id.
      */

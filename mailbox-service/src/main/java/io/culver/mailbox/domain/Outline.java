@@ -53,7 +53,8 @@ public record Outline(AccountState state, RecentOps ops) {
         return actor instanceof Actor.Owner && !attempt.mayBeDone() && isOfDelivery(request);
     }
 
-    private static boolean isOfDelivery(Request request) {
+    /** Whether a delivery may need the request. */
+    public static boolean isOfDelivery(Request request) {
         return switch (request) {
             case Request.ReserveEmailIds _,
                     Request.AppendMessages _,

@@ -20,6 +20,7 @@ public enum MailboxLimit {
     WATCHED_ACCOUNTS(MailError.LIMIT, "Too many accounts in one Watch"),
 
     ACCOUNT_HEAP(MailError.LIMIT, "The account is too large for the server's memory"),
+    HISTORY(MailError.LIMIT, "The account has had too many changes; wait until old ones expire"),
     QUOTA(MailError.OVER_QUOTA, "The account is over its quota"),
     MAILBOXES(
             MailError.LIMIT, "Too many mailboxes; an account can have " + MailboxLimits.MAILBOXES),

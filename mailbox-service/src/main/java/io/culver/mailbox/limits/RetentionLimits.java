@@ -20,10 +20,10 @@ public final class RetentionLimits {
     public static final int MERGED_ARCHIVES = 8;
 
     /**
-     * Archives of an account. With more changes, less than the retention period is kept, unless it
-     * is under legal hold.
+     * Archives within an account's retention, above which its clients can only add mail. They have
+     * at least 32 GiB of entries, and take about 2 MiB of a root, which may have 16.
      */
-    public static final int ARCHIVES = 1024;
+    public static final int ARCHIVES = 65_536;
 
     /** Contents younger than this are never swept, as an APPEND may still be under way. */
     public static final Duration LEAST_AGE = Duration.ofDays(2);

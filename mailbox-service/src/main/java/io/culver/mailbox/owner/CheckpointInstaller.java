@@ -54,6 +54,16 @@ final class CheckpointInstaller {
         return lastKnown.retained().position();
     }
 
+    /**
+     * Whether the retention has as many archives as it may. Reads the store only if it seems so, as
+     * another node may have swept.
+     */
+    boolean isHistoryFull() {
+        int archives = environment.bounds().archives();
+        return lastKnown.retained().shows(archives)
+                && installedAt(timeline.head()).retained().shows(archives);
+    }
+
     /** The checkpoint that this head names. */
     InstalledCheckpoint installedAt(Head head) {
         if (lastKnown.checkpoint().equals(head.checkpoint())) {
@@ -97,8 +107,7 @@ final class CheckpointInstaller {
             sweeper.sweepExpunged(head, before.retained().swept(), now.seq());
         }
         // The new checkpoint will be a base, so the one before need not.
-        RetentionPlan plan =
-                RetentionPlan.of(before, now.seq(), swept, RetentionLimits.LEAST_AGE, false);
+        RetentionPlan plan = RetentionPlan.of(before, now.seq(), swept, RetentionLimits.LEAST_AGE);
         install(now, before, plan.hiding(now.seq()));
         return !now.seq().isAfter(lastKnown.retained().hidden());
     }
@@ -141,14 +150,8 @@ final class CheckpointInstaller {
         Retention kept = environment.retention(account);
         Sweeper.Swept swept = new Sweeper(account, environment, kept).sweep(head, before);
         Duration interval = kept.period().dividedBy(RetentionLimits.BASES);
-        // After a hold, the sweep takes many checkpoints, and needs the whole past until it is
-        // complete.
-        boolean makesRoom =
-                swept.isComplete()
-                        && before.retained().archives().size() > RetentionLimits.ARCHIVES
-                        && environment.guard().allowsSweeping(account);
         RetentionPlan plan =
-                RetentionPlan.of(before, next, swept.upTo(), interval, makesRoom)
+                RetentionPlan.of(before, next, swept.upTo(), interval)
                         .hiding(swept.hidden())
                         .resumingAt(swept.position());
         return swept.hasLostMail() ? plan : plan.withoutLossSince(before);

@@ -55,6 +55,10 @@ final class Checkpointer {
         return installer.installedAt(head);
     }
 
+    boolean isHistoryFull() {
+        return installer.isHistoryFull();
+    }
+
     boolean isDue(LoadedAccount now) {
         return schedule.isDue(now);
     }

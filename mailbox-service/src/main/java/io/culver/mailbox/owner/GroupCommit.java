@@ -8,6 +8,7 @@ import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.CommitId;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
+import io.culver.model.Origin;
 import io.culver.model.time.Clocks;
 import io.culver.proto.log.LogFacts;
 import io.culver.storage.WritePermit;
@@ -52,7 +53,7 @@ final class GroupCommit {
     List<PendingRequest> commit(List<PendingRequest> group) {
         nameInLogs(group.getFirst());
         try {
-            return decideAndAppend(group);
+            return decideAndAppend(dropFlood(group));
         } catch (MailException failure) {
             group.forEach(it -> it.fail(failure));
         } catch (RuntimeException bug) {
@@ -69,6 +70,25 @@ final class GroupCommit {
     private void nameInLogs(PendingRequest first) {
         first.facts().apply();
         MDC.put(LogFacts.ACCOUNT, account.toString());
+    }
+
+    /**
+     * Fails the changes of clients while the history is full: room could only be made by forgetting
+     * what they have deleted. Mail still arrives, and operators can undo.
+     */
+    private List<PendingRequest> dropFlood(List<PendingRequest> group) {
+        if (!checkpointer.isHistoryFull()) {
+            return group;
+        }
+        List<PendingRequest> allowed = new ArrayList<>();
+        for (PendingRequest it : group) {
+            if (it.origin() instanceof Origin.Login && !Outline.isOfDelivery(it.request())) {
+                it.fail(MailboxLimit.HISTORY.refusal());
+            } else {
+                allowed.add(it);
+            }
+        }
+        return allowed;
     }
 
     /**

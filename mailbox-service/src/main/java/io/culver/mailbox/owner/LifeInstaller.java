@@ -53,11 +53,7 @@ record LifeInstaller(
                 new ArchiveWriter(account, environment, objects)
                         .archive(
                                 RetentionPlan.of(
-                                        before,
-                                        next.seq(),
-                                        before.retained().swept(),
-                                        interval,
-                                        false),
+                                        before, next.seq(), before.retained().swept(), interval),
                                 head,
                                 head.seq());
         var deletions = new ObjectDeletions(environment, before, true, past.freed());

@@ -8,7 +8,6 @@ import io.culver.mailbox.domain.FollowedOutline;
 import io.culver.mailbox.domain.Outline;
 import io.culver.mailbox.domain.RecentMarks;
 import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.CommitId;
@@ -28,9 +27,6 @@ import java.util.Optional;
  * checkpoints. For one thread.
  */
 public final class LogFollower {
-    /** More than one call can add. */
-    private static final int SPARE_ARCHIVES = 8;
-
     private final AccountId account;
     private final OwnerEnvironment environment;
     private final DamagedAccounts damaged;
@@ -63,8 +59,8 @@ public final class LogFollower {
 
     /**
      * Returns the state after the entries, maybe only as a rough outline. Their contents must be
-     * stored. Fails with {@code INVALID} if they do not follow; with {@code LIMIT} if a checkpoint
-     * would have to drop a part of the past.
+     * stored. Fails with {@code INVALID} if they do not follow; with {@code LIMIT} if the history
+     * has twice the archives at which a primary stops its clients.
      */
     public AccountState append(List<Octets> entries) {
         List<EntryCodec.Linked> decoded = entries.stream().map(EntryCodec::decode).toList();
@@ -126,8 +122,7 @@ public final class LogFollower {
     }
 
     private void requireRoomForArchives(Head head) {
-        if (checkpointer.installedAt(head).retained().archives().size()
-                        >= RetentionLimits.ARCHIVES - SPARE_ARCHIVES
+        if (checkpointer.installedAt(head).retained().shows(2 * environment.bounds().archives())
                 && !environment.guard().keeps(account)) {
             throw new MailException(
                     MailError.LIMIT, "It has more changes than its history can hold");

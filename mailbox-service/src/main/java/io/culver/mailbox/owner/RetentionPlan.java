@@ -7,7 +7,6 @@ import io.culver.mailbox.codec.RetainedPast.BaseCheckpoint;
 import io.culver.mailbox.codec.RetainedPast.SweepPosition;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
-import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.model.ModSeq;
 import io.culver.model.time.Clocks;
 import java.time.Duration;
@@ -63,14 +62,9 @@ record RetentionPlan(
      * @param next sequence number of the new checkpoint
      * @param swept the past up to this change need not be kept
      * @param interval the shortest time between two bases
-     * @param makesRoom whether a past with too many archives is shortened
      */
     static RetentionPlan of(
-            InstalledCheckpoint before,
-            ModSeq next,
-            ModSeq swept,
-            Duration interval,
-            boolean makesRoom) {
+            InstalledCheckpoint before, ModSeq next, ModSeq swept, Duration interval) {
         if (!next.isAfter(swept)) {
             return nothing(before, swept);
         }
@@ -80,7 +74,7 @@ record RetentionPlan(
                 .filter(it -> isDue(it, bases, interval) || isFirstShown(it, bases, hidden))
                 .ifPresent(bases::add);
         List<Archive> archives = before.retained().archives();
-        int first = firstKept(bases, makesRoom ? archives : List.of(), swept);
+        int first = firstKept(bases, swept);
         if (first < 0) {
             return new RetentionPlan(bases, archives, swept, List.of()).hiding(hidden);
         }
@@ -127,17 +121,13 @@ record RetentionPlan(
     }
 
     /**
-     * Index of the first base to keep: the newest one that is not after {@code swept}, or a later
-     * one if there are too many archives. Negative if nothing can be dropped.
+     * Index of the first base to keep: the newest one that is not after {@code swept}. Negative if
+     * nothing can be dropped.
      */
-    private static int firstKept(List<BaseCheckpoint> bases, List<Archive> archives, ModSeq swept) {
-        int excess = archives.size() - RetentionLimits.ARCHIVES;
-        ModSeq tooOld = excess > 0 ? archives.get(excess - 1).last() : ModSeq.ZERO;
-        int first = -1;
-        for (int i = 0; i < bases.size(); i++) {
-            boolean isOld = !bases.get(i).seq().isAfter(swept);
-            boolean makesRoom = i > 0 && tooOld.isAfter(bases.get(i - 1).seq());
-            first = isOld || makesRoom ? i : first;
+    private static int firstKept(List<BaseCheckpoint> bases, ModSeq swept) {
+        int first = bases.size() - 1;
+        while (first >= 0 && bases.get(first).seq().isAfter(swept)) {
+            first--;
         }
         return first;
     }

@@ -5,14 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,23 +41,5 @@ class SweeperUnderHoldTest extends SweptAccount {
         day();
         assertTrue(isStored(0));
         assertEquals(List.of(), rig.node().verify(OwnerRig.ACCOUNT).differences());
-    }
-
-    /** Each life leaves an archive that is never merged. */
-    @Test
-    @Tag("slow")
-    void archivesAreBoundedOnlyWithoutAHold() {
-        append(begin(), A);
-        rig.hold();
-        AccountOwners node = rig.node();
-        for (int i = 0; i < RetentionLimits.ARCHIVES + 10; i++) {
-            clock.advance(Duration.ofMinutes(5));
-            var _ = node.wholeState(OwnerRig.ACCOUNT).beginLife(Optional.empty(), _ -> {});
-        }
-        day();
-        assertEquals(1, rig.retained().archives().getFirst().first().value());
-        rig.release();
-        day();
-        assertTrue(rig.retained().archives().size() <= RetentionLimits.ARCHIVES);
     }
 }

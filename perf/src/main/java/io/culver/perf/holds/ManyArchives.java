@@ -27,14 +27,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * An account under hold has more archives than others may have, and a standby copies and follows
- * it.
- */
+/** An account under hold has thousands of archives, and a standby copies and follows it. */
 record ManyArchives(CulverBuild build, Path directory, int archives) {
     private static final LoginName ADA = new LoginName("ada");
 
-    /** Enough for several checkpoints, which would drop archives. */
+    /** Enough for several checkpoints. */
     private static final int CHANGES = 3_000;
 
     String measure() throws IOException, InterruptedException {

@@ -56,6 +56,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -306,6 +307,27 @@ class RestoreMailTest {
 
         assertEquals(before.list(), owner().current().list());
         assertTrue(owner().current().mailbox(new MailboxName("Restored/b")).isEmpty());
+    }
+
+    /** Each life leaves an archive that is never merged. */
+    @Test
+    @Tag("slow")
+    void undeletesTheOldestMessageAfterMoreThanAThousandArchives() {
+        fill("a", 1);
+        EmailId oldest = messages(mailbox("a")).getFirst().email();
+        storeContent(oldest);
+        expunge("a", ALL);
+        for (int i = 0; i < 1_034; i++) {
+            clock.advance(Duration.ofMinutes(5));
+            var _ = node.wholeState(OwnerRig.ACCOUNT).beginLife(Optional.empty(), _ -> {});
+        }
+        sweepDaily(2);
+
+        assertEquals(1, past.undelete(OwnerRig.ACCOUNT, ANY, INTO, RecoveryRun.QUIET).messages());
+        assertEquals(oldest, messages(mailbox("Restored")).getFirst().email());
+        assertTrue(rig.retained().archives().size() > 1_024);
+        sweepDaily(16);
+        assertTrue(rig.retained().archives().size() < 20);
     }
 
     @Test

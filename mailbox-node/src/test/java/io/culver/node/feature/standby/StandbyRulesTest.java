@@ -15,7 +15,6 @@ import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewLife;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.ingest.ChunkFormat;
-import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.receiver.StoredPositions;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.model.AccountId;
@@ -225,13 +224,11 @@ class StandbyRulesTest {
         Instant before = clock.instant();
         advance(Duration.ofSeconds(1));
         expungeAll();
-        for (int i = 0; i < RetentionLimits.ARCHIVES + 10; i++) {
+        for (int i = 0; i < 1_034; i++) {
             primary.core.mail().lives().begin(ADA, Optional.empty());
             standby.pass();
         }
-        assertEquals(
-                List.of("It has more changes than its history can hold"),
-                leftOut().stream().map(LeftOut::reason).toList());
+        assertEquals(List.of(), leftOut());
         assertEquals(
                 List.of("first"),
                 standby.texts(ADA, standby.node.owners().shipped(ADA).at(before)));

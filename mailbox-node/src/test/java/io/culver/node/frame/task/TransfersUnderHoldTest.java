@@ -12,7 +12,6 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailParts;
 import io.culver.mailbox.codec.meta.ContentBlob;
-import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
@@ -118,10 +117,10 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
 
     /** Each life has an archive of its own. */
     @Test
-    void aMoveCarriesTheHoldAndMoreArchivesThanOthersMayHave() throws IOException {
+    void aMoveCarriesTheHoldAndOverAThousandArchives() throws IOException {
         hold(home);
         EmailId old = addExpired("ancient");
-        for (int i = 0; i < RetentionLimits.ARCHIVES + 10; i++) {
+        for (int i = 0; i < 1_034; i++) {
             home.service.mail().lives().begin(ada, Optional.empty());
         }
         TaskNode target = elsewhere();
@@ -130,9 +129,7 @@ class TransfersUnderHoldTest extends ExpiredMailFixture {
 
         assertKept(target, old);
         assertEquals(past(home), past(target));
-        assertTrue(
-                target.service.mail().store().snapshots().list(ada).size()
-                        > RetentionLimits.ARCHIVES);
+        assertTrue(target.service.mail().store().snapshots().list(ada).size() > 1_024);
     }
 
     @Test
