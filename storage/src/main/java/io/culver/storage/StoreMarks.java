@@ -28,4 +28,7 @@ public interface StoreMarks {
     boolean hasHolds();
 
     void markHolds();
+
+    /** Whether this release must refuse the store, as another has taken its place. */
+    Succession succession();
 }

@@ -1,10 +1,12 @@
 package io.culver.mailbox.grpc;
 
+import io.culver.model.MailException;
 import io.culver.proto.mailbox.v1.NameStoreRequest;
 import io.culver.proto.mailbox.v1.NameStoreResponse;
 import io.culver.proto.mailbox.v1.WeightsGrpc;
 import io.culver.proto.routing.Nodes;
 import io.culver.storage.StoreLayout;
+import io.culver.storage.Succession;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,13 +22,18 @@ import java.util.concurrent.TimeUnit;
 /**
  * Checks that the other mailbox nodes use this node's store. Otherwise they would spread the
  * delivered mail over two stores, for example if one node keeps the old keyspace after a restore.
- * Of two nodes that differ, the younger one must go.
+ * Of two nodes that differ, the one whose store was replaced by the other's must go, and otherwise
+ * the younger one.
  */
 public final class SameStore {
     private static final Duration ANSWER = Duration.ofSeconds(3);
     private static final Duration BETWEEN_TRIES = Duration.ofSeconds(5);
 
+    /** Time for a node to find a new one in its target, for which DNS may have to expire. */
+    private static final Duration LEAVING = Duration.ofMinutes(1);
+
     private final Nodes nodes;
+    private final Succession succession;
     private final String store;
     private final String randomId;
     private final long started = System.nanoTime();
@@ -35,9 +42,13 @@ public final class SameStore {
     /** The ready nodes that have answered since they became ready. */
     private final Set<String> checked = ConcurrentHashMap.newKeySet();
 
+    /** When each node of the replaced store was first found, by {@link System#nanoTime}. */
+    private final Map<String, Long> leaving = new ConcurrentHashMap<>();
+
     /** Asks no node yet. */
-    public SameStore(Nodes nodes, StoreLayout layout) {
+    public SameStore(Nodes nodes, StoreLayout layout, Succession succession) {
         this.nodes = nodes;
+        this.succession = succession;
         store = layout.id();
         randomId = layout.randomId().map(UUID::toString).orElse("");
         nodes.ring().listen(this::nodesChanged);
@@ -45,6 +56,7 @@ public final class SameStore {
 
     private void nodesChanged() {
         checked.retainAll(nodes.ring().ready());
+        leaving.keySet().retainAll(nodes.ring().ready());
         changes.release();
     }
 
@@ -53,6 +65,8 @@ public final class SameStore {
         return NameStoreResponse.newBuilder()
                 .setStore(store)
                 .setRandomId(randomId)
+                .setLastingId(succession.id().orElse(""))
+                .setReplaces(succession.replaces().orElse(""))
                 .setAgeMillis(ageMillis())
                 .build();
     }
@@ -93,13 +107,46 @@ public final class SameStore {
             Optional<String> conflict =
                     answerOf(call.getKey(), call.getValue())
                             .filter(this::isOther)
-                            .filter(it -> it.getAgeMillis() >= ownAgeMillis)
-                            .map(it -> describe(call.getKey(), it));
+                            .flatMap(it -> decide(call.getKey(), it, ownAgeMillis));
             if (conflict.isPresent()) {
                 return conflict;
             }
         }
         return Optional.empty();
+    }
+
+    /** Why this node must go, and not the other one. */
+    private Optional<String> decide(String node, NameStoreResponse theirs, long ownAgeMillis) {
+        if (succession.id().filter(theirs.getReplaces()::equals).isPresent()) {
+            return Optional.of(retire(node, theirs));
+        }
+        if (succession.replaces().filter(theirs.getLastingId()::equals).isPresent()
+                && mayStillLeave(node)) {
+            checked.remove(node);
+            return Optional.empty();
+        }
+        return Optional.of(describe(node, theirs))
+                .filter(_ -> theirs.getAgeMillis() >= ownAgeMillis);
+    }
+
+    /** The note stops this store's other nodes, too, and any that starts later. */
+    private String retire(String node, NameStoreResponse theirs) {
+        String successor = "the store of mailbox node " + node;
+        try {
+            succession.retireFor(theirs.getLastingId(), successor);
+            return succession.check().orElseGet(() -> describe(node, theirs));
+        } catch (MailException _) {
+            return describe(node, theirs);
+        }
+    }
+
+    /**
+     * A node believes only the nodes of its own target. So one that stays does not know this node,
+     * which is then a rehearsal with a copied configuration.
+     */
+    private boolean mayStillLeave(String node) {
+        long since = leaving.computeIfAbsent(node, _ -> System.nanoTime());
+        return System.nanoTime() - since < LEAVING.toNanos();
     }
 
     private boolean isOther(NameStoreResponse theirs) {

@@ -32,6 +32,12 @@ public interface LoadedRows {
     /** The contents that exist among {@code count} or some more email ids from {@code first} on. */
     List<EmailId> contents(AccountId account, EmailId first, int count);
 
+    /**
+     * Gives the local replicas all of a log that another datacenter has. Returns false if that one
+     * is down, or no longer has replicas; fails with {@code UNAVAILABLE} if it is only slow.
+     */
+    boolean fetchLog(AccountId account, String datacenter);
+
     /** Makes every account be found by each of its names. */
     void claimNames();
 

@@ -134,7 +134,7 @@ public final class MailTables {
                     new StoredTable(
                             "home",
                             List.of(),
-                            new Bound("2", "none"),
+                            new Bound("1", "1"),
                             Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY)),
                     new StoredTable(
                             "schema_version",

@@ -7,6 +7,7 @@ import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.model.LoginName;
 import io.culver.node.admin.encryption.EncryptionStart;
 import io.culver.node.feature.backup.RestoredStore;
+import io.culver.storage.Succession;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
 import java.io.IOException;
@@ -101,6 +102,9 @@ public final class ClusterRestore {
                 store.marks().markHolds();
             }
             ClusterSurvey.markOf(plan.schema()).ifPresent(store.marks()::raiseTo);
+            Succession succession = store.marks().succession();
+            StoreIdFile.read(directory)
+                    .ifPresent(it -> succession.nameParent(it.toString(), plan.keyspace()));
             // Marks an encrypted keyspace before an earlier version can open it.
             EncryptionStart.run(store, false, plan.begun(), new SecureRandom());
             progress.step("checking the names of all accounts");

@@ -5,6 +5,7 @@ import io.culver.accounts.history.Countries;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.Registry;
 import io.culver.lmtp.relay.SmtpSubmission;
+import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.PeerNodes;
@@ -106,7 +107,8 @@ final class MailboxRole {
                         own -> open(new SearchServiceClient(search), peers, around.apply(own)));
         MailboxNode node = started.node();
         new SitePort(process).listen(node);
-        var store = new SameStore(nodes, node.core().mail().store().layout().get());
+        Store opened = node.core().mail().store();
+        var store = new SameStore(nodes, opened.layout().get(), opened.marks().succession());
         var membership =
                 new Membership(
                         times,
@@ -130,7 +132,7 @@ final class MailboxRole {
                         node.core().threads());
         closers.add(GrpcServers.closing(server, node::leave, membership::end, probes::close));
         closers.add(membership.join());
-        membership.watch(node.core().mail().store().layout(), probes);
+        membership.watch(opened.layout(), probes);
         process.listens("mailbox", address);
         start(started, membership::readiness);
     }
@@ -187,6 +189,7 @@ final class MailboxRole {
         IdentitySources identities = Identities.of(settings, process.clock(), closers);
         Supplier<MailboxNode> node =
                 () -> {
+                    StoreGuard.requireCurrent(store.marks().succession());
                     EncryptionStart.run(
                             store,
                             settings.encryption().encryptNewStore(),
@@ -288,6 +291,8 @@ final class MailboxRole {
         started.listen(address, files);
         HealthCheck health = started.node().health();
         process.management().decide(Management.STORE, () -> health.isReady(inCluster.get()));
+        MailboxService core = started.node().core();
+        core.node().rounds().start(StoreGuard.round(core.mail().store().marks().succession()));
         started.node().start();
         administration = Optional.of(started);
     }

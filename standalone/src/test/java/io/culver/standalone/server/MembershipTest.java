@@ -300,7 +300,7 @@ class MembershipTest {
                         nodes,
                         peers,
                         new Roster("", Clock.systemUTC()),
-                        new SameStore(nodes, store.layout().get()),
+                        new SameStore(nodes, store.layout().get(), store.marks().succession()),
                         meters);
         InetSocketAddress address = Addresses.parse("node", name);
         var services =

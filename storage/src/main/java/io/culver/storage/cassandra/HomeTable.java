@@ -10,8 +10,8 @@ import java.util.UUID;
 
 /**
  * Table {@code home}, which a restore does not load. Row 0 has the data centre in which all
- * accounts are written, and row 1 the random id of the store. A table of its own for that would
- * keep earlier versions from taking backups.
+ * accounts are written, and row 1 the random id of the store; {@link HomeNotes} has the others. A
+ * table of their own would keep earlier versions from taking backups.
  */
 final class HomeTable {
     private static final String SELECT =

@@ -2,7 +2,9 @@ package io.culver.storage.cassandra;
 
 import io.culver.model.Release;
 import io.culver.storage.StoreMarks;
+import io.culver.storage.Succession;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -19,9 +21,20 @@ public final class KeyspaceMarks implements StoreMarks {
                     SchemaMigrator.HAS_SLIM_METAS);
 
     private final CqlClient client;
+    private final Succession succession;
 
-    public KeyspaceMarks(CqlClient client) {
+    /**
+     * @param datacenter that of this process, unless several may write the keyspace
+     */
+    public KeyspaceMarks(CqlClient client, Optional<String> datacenter) {
         this.client = client;
+        succession =
+                new Succession(Optional.of(new HomeNotes(client, client.keyspace(), datacenter)));
+    }
+
+    @Override
+    public Succession succession() {
+        return succession;
     }
 
     @Override

@@ -112,7 +112,7 @@ final class StartFailure {
     }
 
     /** The failure and what caused it, of all nodes. */
-    private static Stream<Throwable> causes(Throwable failure) {
+    static Stream<Throwable> causes(Throwable failure) {
         Stream<Throwable> causes =
                 failure instanceof AllNodesFailedException all
                         ? all.getAllErrors().values().stream().flatMap(List::stream)

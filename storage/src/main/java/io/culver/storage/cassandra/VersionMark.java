@@ -71,7 +71,7 @@ public final class VersionMark implements NeedsBucket {
     }
 
     private void unset() {
-        var marks = new KeyspaceMarks(client);
+        var marks = new KeyspaceMarks(client, Optional.empty());
         if (version == SchemaMigrator.HAS_SLIM_METAS && marks.hasHolds()) {
             return;
         }

@@ -51,6 +51,7 @@ public final class EmbeddedBackup implements StoreBackup {
             StoreFormat format = marks.format();
             var check = new BackupCheck(part);
             verify(check);
+            nameParent(part);
             // Last, as no Culver starts on an interrupted copy that lacks the format.
             PrivateFiles.write(part.resolve(Recovery.BACKUP), "");
             (neededBucket ? format.with(StoreFormat.Flag.BUCKET) : format).write(part);
@@ -65,6 +66,15 @@ public final class EmbeddedBackup implements StoreBackup {
                                     System.getProperty("user.name"), directory, reason(e), WHERE));
         } finally {
             discard(part);
+        }
+    }
+
+    /** A store whose disk is too full for its id needs its backup all the more. */
+    private void nameParent(Path part) {
+        try {
+            marks.succession().nameAsParentOf(new NoteFiles(part));
+        } catch (MailException failure) {
+            failure.rethrowUnless(MailError.UNAVAILABLE);
         }
     }
 

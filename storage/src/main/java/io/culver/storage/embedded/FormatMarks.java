@@ -5,17 +5,26 @@ import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.storage.NeedsBucket;
 import io.culver.storage.StoreMarks;
+import io.culver.storage.Succession;
 import io.culver.storage.embedded.StoreFormat.Flag;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The marks of an embedded store, which are in its {@link StoreFormat}. Thread-safe. */
 public final class FormatMarks implements StoreMarks, NeedsBucket {
     private final Path directory;
+    private final Succession succession;
 
     public FormatMarks(Path directory) {
         this.directory = directory;
+        succession = new Succession(Optional.of(new NoteFiles(directory)));
+    }
+
+    @Override
+    public Succession succession() {
+        return succession;
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.culver.node.frame.api.StoredFiles;
 import io.culver.node.frame.api.Topic;
 import io.culver.node.frame.walk.AllAccounts;
 import io.culver.node.frame.walk.job.AccountJob;
+import io.culver.storage.Succession;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -43,6 +44,7 @@ public record AccountTopic(
         Executor threads,
         MailSettings settings,
         StoreCopy copy,
+        Succession succession,
         LostEvents lostEvents,
         AllAccounts all,
         AccountJob resync)
@@ -77,6 +79,7 @@ public record AccountTopic(
                 core.threads(),
                 core.mail().settings(),
                 core.copy(),
+                core.mail().store().marks().succession(),
                 new LostEvents(service.store().registry(), core.node().clock()),
                 all,
                 all.jobs().offer(ResyncWalk.job(core.mail().lives())));

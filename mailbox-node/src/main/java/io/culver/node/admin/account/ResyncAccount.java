@@ -74,6 +74,8 @@ public record ResyncAccount(
         if (on.caller().rights().contains(Right.SYSTEM)) {
             if (on.topic().copy().since().isEmpty()) { // restored by other means than Culver's
                 on.topic().lostEvents().record();
+            } else {
+                var _ = on.topic().succession().retireFormer(false);
             }
             on.topic().copy().declareOriginal();
         }

@@ -18,6 +18,7 @@ import io.culver.node.frame.api.Topic;
 import io.culver.node.frame.task.OpenTasks;
 import io.culver.node.frame.task.TaskTopic;
 import io.culver.storage.StoreLayout;
+import io.culver.storage.Succession;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -35,6 +36,7 @@ public record ClusterTopic(
         Supplier<StoreLayout> layout,
         Upgrade upgrade,
         StoreCopy copy,
+        Succession succession,
         HoldStore holds,
         Surroundings process,
         Function<Caller, OpenTasks> openTasks,
@@ -71,6 +73,7 @@ public record ClusterTopic(
                 core.mail().store().layout(),
                 new Upgrade(core.mail().store().marks(), core.node().peers(), process, otherSite),
                 core.copy(),
+                core.mail().store().marks().succession(),
                 new HoldStore(
                         core.accounts().store().registry(),
                         core.mail().store().marks(),

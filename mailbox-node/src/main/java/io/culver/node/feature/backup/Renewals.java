@@ -63,6 +63,7 @@ public final class Renewals {
     private final Store store;
     private final RestoreMarks marks;
     private final RestoreMarks.Restore restore;
+    private final Optional<LoadedRows> rows;
     private final Optional<AccountRepair> repair;
     private final AccountOwners owners;
 
@@ -86,7 +87,12 @@ public final class Renewals {
         this.marks = marks;
         this.restore = restore;
         this.owners = owners;
-        repair = rows.map(it -> new AccountRepair(store, it, restore.begun()));
+        this.rows = rows;
+        // After a move, the repair's deletions would reach rows that the former datacenter has
+        // whole.
+        repair =
+                rows.filter(_ -> restore.formerHome().isEmpty())
+                        .map(it -> new AccountRepair(store, it, restore.begun()));
         room = new Semaphore(atOnce, true);
     }
 
@@ -144,7 +150,17 @@ public final class Renewals {
         marks.put(account, new RestoreMarks.Mark(restore.id(), -1, Optional.empty()));
     }
 
+    /** A log that the former datacenter has handed over lacks nothing, and needs no new life. */
+    private void exemptIfWhole(AccountId account, String formerHome) {
+        if (marks.find(account, restore).isEmpty()
+                && rows.orElseThrow().fetchLog(account, formerHome)
+                && store.accountLog().head(account).isPresent()) {
+            var _ = marks.addIfAbsent(account, restore, -1);
+        }
+    }
+
     Outcome renew(AccountId account) {
+        restore.formerHome().ifPresent(it -> exemptIfWhole(account, it));
         for (int attempt = 0; attempt < LifeLimits.ATTEMPTS; attempt++) {
             Optional<Head> head = store.accountLog().head(account);
             if (head.isEmpty()) {

@@ -18,8 +18,13 @@ public final class RestoreMarks {
      * The row of the store.
      *
      * @param begun when the backup began
+     * @param formerHome present if the store has only moved from that datacenter
      */
-    public record Restore(String id, Instant begun) {}
+    public record Restore(String id, Instant begun, Optional<String> formerHome) {
+        public Restore(String id, Instant begun) {
+            this(id, begun, Optional.empty());
+        }
+    }
 
     /**
      * The row of an account. It is written before the account is changed.
@@ -62,6 +67,24 @@ public final class RestoreMarks {
                                                         .filter(begun::isAfter)
                                                         .orElse(begun))))
                 .orElseThrow();
+    }
+
+    /**
+     * Nodes that start together share one row. Any other unfinished row has accounts that need a
+     * new life, whatever the former datacenter has.
+     */
+    void beginMove(String formerHome, Instant now, RandomGenerator random) {
+        var move =
+                new Restore(
+                        HexFormat.of().toHexDigits(random.nextLong()),
+                        now,
+                        Optional.of(formerHome));
+        restores.deleteIfDamaged(RESTORE);
+        Restore stored =
+                restores.update(RESTORE, row -> row.or(() -> Optional.of(move))).orElseThrow();
+        if (!stored.formerHome().equals(move.formerHome())) {
+            var _ = begin(now, random);
+        }
     }
 
     void end() {

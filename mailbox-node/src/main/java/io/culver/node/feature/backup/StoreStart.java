@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ public record StoreStart(Store store, Executor threads, Clock clock, RandomGener
      *     again
      */
     public Optional<Renewals> run() {
+        new HomeMove(store, clock, random, it -> LockSupport.parkNanos(it.toNanos())).prepare();
         var marks = new RestoreMarks(store.accounts().registry());
         if (store.lostChanges().exist()) {
             try {
@@ -45,12 +47,13 @@ public record StoreStart(Store store, Executor threads, Clock clock, RandomGener
                         e);
             }
         }
-        Optional<Renewals> left = unfinished(marks).map(it -> renewals(marks, it));
-        left.ifPresent(_ ->
-                log.atWarn()
-                        .log(
-                                "Changes are lost; each account gets a new UIDVALIDITY at its first use"));
-        return left;
+        Optional<RestoreMarks.Restore> left = unfinished(marks);
+        left.filter(it -> it.formerHome().isEmpty())
+                .ifPresent(_ ->
+                        log.atWarn()
+                                .log(
+                                        "Changes are lost; each account gets a new UIDVALIDITY at its first use"));
+        return left.map(it -> renewals(marks, it));
     }
 
     /** A damaged file of the embedded store must not keep all mail from being served. */

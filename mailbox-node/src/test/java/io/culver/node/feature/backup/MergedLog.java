@@ -123,6 +123,11 @@ final class MergedLog extends ForwardingLog implements LoadedRows {
     }
 
     @Override
+    public boolean fetchLog(AccountId account, String datacenter) {
+        return false;
+    }
+
+    @Override
     public void claimNames() {}
 
     @Override

@@ -5,8 +5,10 @@ import static com.datastax.oss.driver.api.core.ConsistencyLevel.LOCAL_QUORUM;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.culver.accounts.store.Deletion;
 import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.CommitId;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LoadedRows;
@@ -49,6 +51,10 @@ final class CassandraLoadedRows implements LoadedRows {
     private static final String DELETE_ENTRY =
             """
             DELETE FROM account_log WHERE account_id = :account AND seq = :seq IF EXISTS
+            """;
+    private static final String WHOLE_LOG =
+            """
+            SELECT * FROM account_log WHERE account_id = ?
             """;
     private static final String CONTENTS =
             """
@@ -163,6 +169,16 @@ final class CassandraLoadedRows implements LoadedRows {
         return client.all(selects).stream()
                 .map(row -> new EmailId(row.getLong("email_id")))
                 .toList();
+    }
+
+    @Override
+    public boolean fetchLog(AccountId account, String datacenter) {
+        SimpleStatement select =
+                SimpleStatement.newInstance(WHOLE_LOG, account.value())
+                        .setPageSize(CheckpointLimits.LOG_PAGE_ENTRIES)
+                        .setIdempotent(true);
+        // In this order, as the read succeeds without a datacenter that was removed before it.
+        return client.readEverywhere(select) && client.isReplicatedTo(datacenter);
     }
 
     @Override

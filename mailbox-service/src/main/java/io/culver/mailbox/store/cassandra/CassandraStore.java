@@ -50,7 +50,15 @@ public final class CassandraStore {
             OpenTelemetry telemetry,
             MeterRegistry meters) {
         return CassandraCluster.open(
-                config, telemetry, meters, client -> probed(client, storeOn(client, encryption)));
+                config,
+                telemetry,
+                meters,
+                client -> probed(client, storeOn(client, encryption, onlyDatacenter(config))));
+    }
+
+    private static Optional<String> onlyDatacenter(CassandraConfig config) {
+        return Optional.of(config.localDatacenter())
+                .filter(_ -> !config.risks().severalDatacenters());
     }
 
     private static Store probed(CqlClient client, Store store) {
@@ -77,9 +85,14 @@ public final class CassandraStore {
 
     /** The store on a keyspace that was opened before. */
     public static Store storeOn(CqlClient client, EncryptionConfig encryption) {
+        return storeOn(client, encryption, Optional.empty());
+    }
+
+    private static Store storeOn(
+            CqlClient client, EncryptionConfig encryption, Optional<String> datacenter) {
         var metas = new MessageMetaTable(client);
         var blobs = new CassandraBlobStore(new BlobChunkTable(client), metas, true);
-        var marks = new KeyspaceMarks(client);
+        var marks = new KeyspaceMarks(client, datacenter);
         String id = client.readStoreId();
         UUID randomId = client.readRandomId();
         AccountStore accounts = CassandraAccountStore.on(client);

@@ -47,6 +47,11 @@ record EncryptedLoadedRows(LoadedRows stored, EncryptedLog log) implements Loade
     }
 
     @Override
+    public boolean fetchLog(AccountId account, String datacenter) {
+        return stored.fetchLog(account, datacenter);
+    }
+
+    @Override
     public void claimNames() {
         stored.claimNames();
     }

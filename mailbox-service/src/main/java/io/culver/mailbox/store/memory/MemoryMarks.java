@@ -2,13 +2,21 @@ package io.culver.mailbox.store.memory;
 
 import io.culver.model.Release;
 import io.culver.storage.StoreMarks;
+import io.culver.storage.Succession;
 import io.culver.storage.WritePermit;
+import java.util.Optional;
 
 /** The marks of a store in memory, which begins finalized. */
 final class MemoryMarks implements StoreMarks {
+    private final Succession succession = new Succession(Optional.empty());
     private volatile Release release = Release.latest();
     private volatile boolean isSite;
     private volatile boolean hasHolds;
+
+    @Override
+    public Succession succession() {
+        return succession;
+    }
 
     @Override
     public Release release() {
