@@ -108,8 +108,10 @@ public final class Rspamd implements SpamFilter {
         if (isKnown || (status == 200 && SUCCESS.matcher(body).find())) {
             return Optional.of(Outcome.LEARNED);
         }
-        // 204: too few or too many words, or the conditions for learning are not met.
-        return status == 204 || status == 413 ? Optional.of(Outcome.REFUSED) : Optional.empty();
+        // Too few or too many words, or the conditions for learning are not met: 422 from Rspamd
+        // 4.3.5 on, and 204 before.
+        boolean isRefused = status == 204 || status == 422 || status == 413;
+        return isRefused ? Optional.of(Outcome.REFUSED) : Optional.empty();
     }
 
     /** Also limits the time for the bodies, unlike the timeout of {@link HttpRequest}. */

@@ -74,6 +74,7 @@ class RspamdTest {
                     208 | {"error":"<a@b> has been already learned as spam, ignore it"} | LEARNED
                     404 | {"error":"<a@b> has been already learned as spam, ignore it"} | LEARNED
                     204 | ''                                                          | REFUSED
+                    422 | {"error":"<a@b> contains less tokens than required"}        | REFUSED
                     413 | ''                                                          | REFUSED
                     """)
     void answersAboutTheMessageAreFinal(int status, String body, SpamFilter.Outcome outcome)
