@@ -1,6 +1,6 @@
 package io.culver.node.feature.backup;
 
-import io.culver.mailbox.owner.Pause;
+import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.Store;
@@ -9,6 +9,7 @@ import io.culver.node.feature.webhook.feed.LostEvents;
 import io.culver.storage.Succession;
 import java.time.Clock;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * {@link Renewals} then fetches each account's log from there, or begins a new life. Any number of
  * nodes may do this at once. ADR 0127
  */
-record HomeMove(Store store, Clock clock, RandomGenerator random, Pause pause) {
+record HomeMove(Store store, Registry registry, Clock clock, RandomGenerator random) {
     private static final Logger log = LoggerFactory.getLogger(HomeMove.class);
 
     /** Does nothing if the store has not moved. */
@@ -28,7 +29,10 @@ record HomeMove(Store store, Clock clock, RandomGenerator random, Pause pause) {
             return;
         }
         log.atInfo().log("Store has moved here; waiting for the former datacenter's nodes to stop");
-        pause.forAbout(Succession.NOTICE);
+        long end = System.nanoTime() + Succession.NOTICE.toNanos();
+        while (end - System.nanoTime() > 0) {
+            LockSupport.parkNanos(end - System.nanoTime());
+        }
         succession.formerHome().ifPresent(this::begin); // unless another node was first
     }
 
@@ -38,13 +42,13 @@ record HomeMove(Store store, Clock clock, RandomGenerator random, Pause pause) {
         // Only logs are fetched, so a legal hold may be missing in any case.
         StoreCopy.of(store, clock).pauseSweeping();
         if (!answers) {
-            new LostEvents(store.accounts().registry(), clock).record();
+            new LostEvents(registry, clock).record();
             log.atWarn()
                     .addKeyValue("former", former)
                     .log(
                             "Former datacenter does not answer, and its last changes may be lost; each account gets a new UIDVALIDITY at its first use");
         }
-        new RestoreMarks(store.accounts().registry()).beginMove(former, clock.instant(), random);
+        new RestoreMarks(registry).beginMove(former, clock.instant(), random);
         store.marks().succession().serveHere();
     }
 }

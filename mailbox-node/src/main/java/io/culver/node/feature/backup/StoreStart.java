@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +34,7 @@ public record StoreStart(Store store, Executor threads, Clock clock, RandomGener
      *     again
      */
     public Optional<Renewals> run() {
-        new HomeMove(store, clock, random, it -> LockSupport.parkNanos(it.toNanos())).prepare();
+        new HomeMove(store, store.accounts().registry(), clock, random).prepare();
         var marks = new RestoreMarks(store.accounts().registry());
         if (store.lostChanges().exist()) {
             try {
