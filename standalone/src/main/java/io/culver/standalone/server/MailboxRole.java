@@ -107,8 +107,7 @@ final class MailboxRole {
                         own -> open(new SearchServiceClient(search), peers, around.apply(own)));
         MailboxNode node = started.node();
         new SitePort(process).listen(node);
-        Store opened = node.core().mail().store();
-        var store = new SameStore(nodes, opened.layout().get(), opened.marks().succession());
+        SameStore store = sameStore(nodes, node.core().mail().store());
         var membership =
                 new Membership(
                         times,
@@ -132,9 +131,13 @@ final class MailboxRole {
                         node.core().threads());
         closers.add(GrpcServers.closing(server, node::leave, membership::end, probes::close));
         closers.add(membership.join());
-        membership.watch(opened.layout(), probes);
+        membership.watch(node.core().mail().store().layout(), probes);
         process.listens("mailbox", address);
         start(started, membership::readiness);
+    }
+
+    private static SameStore sameStore(Nodes nodes, Store store) {
+        return new SameStore(nodes, store.layout().get(), store.marks().succession());
     }
 
     /** To be called before the store is opened, which may change its schema. */

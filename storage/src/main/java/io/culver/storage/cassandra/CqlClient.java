@@ -1,6 +1,5 @@
 package io.culver.storage.cassandra;
 
-import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.connection.ClosedConnectionException;
 import com.datastax.oss.driver.api.core.connection.HeartbeatException;
@@ -15,7 +14,6 @@ import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.NodeState;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
-import com.datastax.oss.driver.api.core.servererrors.UnavailableException;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.model.MailException;
 import io.culver.model.Neighbour;
@@ -27,7 +25,6 @@ import io.culver.storage.WritePermit;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -62,11 +59,6 @@ public final class CqlClient implements AutoCloseable {
     private static final String LOG_TABLE =
             """
             SELECT id FROM system_schema.tables WHERE keyspace_name = ? AND table_name = 'account_log'
-            """;
-
-    private static final String REPLICATION =
-            """
-            SELECT replication FROM system_schema.keyspaces WHERE keyspace_name = ?
             """;
 
     private static final Logger log = LoggerFactory.getLogger(CqlClient.class);
@@ -187,6 +179,10 @@ public final class CqlClient implements AutoCloseable {
                 nodes.isPassedOver(node));
     }
 
+    CqlSession session() {
+        return session;
+    }
+
     public Compaction compaction() {
         return new MailCompaction(session, session.getKeyspace().orElseThrow().asInternal());
     }
@@ -197,59 +193,6 @@ public final class CqlClient implements AutoCloseable {
 
     public Optional<Row> row(Statement<?> statement) {
         return Optional.ofNullable(page(send(statement), deadline).one());
-    }
-
-    String keyspace() {
-        return session.getKeyspace().orElseThrow().asInternal();
-    }
-
-    /** By the driver's metadata, so it sends nothing. */
-    boolean hasSeveralDatacenters() {
-        Collection<Node> all = session.getMetadata().getNodes().values();
-        return all.stream().map(Node::getDatacenter).distinct().count() > 1;
-    }
-
-    /** False if a read names a table that does not exist, or that this role may not read. */
-    boolean accepts(Statement<?> select) {
-        return succeeds(send(select), QueryValidationException.class).isPresent();
-    }
-
-    /**
-     * Reads all pages from a quorum of each datacenter, which gives the local replicas the rows
-     * that they lack. Returns false if Cassandra knows that too many replicas are down.
-     */
-    public boolean readEverywhere(Statement<?> select) {
-        // Not by send: the delay of a far datacenter must not make the cluster count as slow.
-        CompletionStage<AsyncResultSet> first =
-                session.executeAsync(select.setConsistencyLevel(ConsistencyLevel.EACH_QUORUM));
-        Optional<AsyncResultSet> page = succeeds(first, UnavailableException.class);
-        if (page.filter(AsyncResultSet::hasMorePages).isPresent()) {
-            forEachPage(page.get().fetchNextPage(), deadline, _ -> {});
-        }
-        return page.isPresent();
-    }
-
-    /** Absent after that refusal; any other failure is {@code UNAVAILABLE}. */
-    private Optional<AsyncResultSet> succeeds(
-            CompletionStage<AsyncResultSet> answer, Class<? extends Throwable> refusal) {
-        try {
-            return Optional.of(await(answer, deadline));
-        } catch (ExecutionException e) {
-            if (StartFailure.causes(e).anyMatch(refusal::isInstance)) {
-                return Optional.empty();
-            }
-            throw unavailable();
-        } catch (TimeoutException _) {
-            throw unavailable();
-        }
-    }
-
-    /** Whether the keyspace has replicas in a datacenter. */
-    public boolean isReplicatedTo(String datacenter) {
-        return row(SimpleStatement.newInstance(REPLICATION, keyspace()))
-                .map(it -> it.getMap("replication", String.class, String.class))
-                .filter(it -> !it.getOrDefault(datacenter, "0").equals("0"))
-                .isPresent();
     }
 
     /** Returns all rows. The statement must limit their number. */

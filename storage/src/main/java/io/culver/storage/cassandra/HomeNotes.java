@@ -56,9 +56,9 @@ record HomeNotes(CqlClient client, String place, Optional<String> datacenter)
      */
     @Override
     public Map<Note, String> readAsServer() {
-        if (datacenter.isPresent() && client.hasSeveralDatacenters()) {
+        if (datacenter.isPresent() && far().hasSeveralDatacenters()) {
             try {
-                var _ = client.readEverywhere(select());
+                var _ = far().readEverywhere(select());
             } catch (MailException _) {
                 // A far datacenter that is slow must not stop this one.
             }
@@ -80,7 +80,7 @@ record HomeNotes(CqlClient client, String place, Optional<String> datacenter)
     @Override
     public Optional<StoreNotes> at(String keyspace) {
         var other = new HomeNotes(client, keyspace, Optional.empty());
-        boolean isUsable = keyspace.matches("[a-z][a-z0-9_]*") && client.accepts(other.select());
+        boolean isUsable = keyspace.matches("[a-z][a-z0-9_]*") && far().accepts(other.select());
         return isUsable ? Optional.of(other) : Optional.empty();
     }
 
@@ -104,6 +104,10 @@ record HomeNotes(CqlClient client, String place, Optional<String> datacenter)
     public String wayBack() {
         String row = String.valueOf(ROWS.indexOf(Note.SUCCESSOR));
         return "run in cqlsh: " + new Keyspace(place).qualify(DELETE).strip().replace("?", row);
+    }
+
+    private FarReads far() {
+        return new FarReads(client);
     }
 
     private SimpleStatement select() {

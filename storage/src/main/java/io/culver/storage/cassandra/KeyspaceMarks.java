@@ -28,8 +28,8 @@ public final class KeyspaceMarks implements StoreMarks {
      */
     public KeyspaceMarks(CqlClient client, Optional<String> datacenter) {
         this.client = client;
-        succession =
-                new Succession(Optional.of(new HomeNotes(client, client.keyspace(), datacenter)));
+        var notes = new HomeNotes(client, new FarReads(client).keyspace(), datacenter);
+        succession = new Succession(Optional.of(notes));
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.culver.model.EmailId;
 import io.culver.model.EntryHash;
 import io.culver.model.ModSeq;
 import io.culver.storage.cassandra.CqlClient;
+import io.culver.storage.cassandra.FarReads;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -177,8 +178,9 @@ final class CassandraLoadedRows implements LoadedRows {
                 SimpleStatement.newInstance(WHOLE_LOG, account.value())
                         .setPageSize(CheckpointLimits.LOG_PAGE_ENTRIES)
                         .setIdempotent(true);
+        var far = new FarReads(client);
         // In this order, as the read succeeds without a datacenter that was removed before it.
-        return client.readEverywhere(select) && client.isReplicatedTo(datacenter);
+        return far.readEverywhere(select) && far.isReplicatedTo(datacenter);
     }
 
     @Override
