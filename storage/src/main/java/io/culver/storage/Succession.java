@@ -8,7 +8,7 @@ import java.util.UUID;
 
 /**
  * Keeps mail from going where nobody will look for it: into a store that a restored one has
- * replaced, or into a datacenter that the store has left. Thread-safe. ADR 0126, ADR 0127
+ * replaced, or into a datacenter that the store has left. Thread-safe. ADR 0119, ADR 0120
  */
 public final class Succession {
     /** How often a process that serves the store calls {@link #check}. */

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Prepares a store that was last served in another datacenter, and so may lack its latest changes.
  * {@link Renewals} then fetches each account's log from there, or begins a new life. Any number of
- * nodes may do this at once. ADR 0127
+ * nodes may do this at once. ADR 0120
  */
 record HomeMove(Store store, Registry registry, Clock clock, RandomGenerator random) {
     private static final Logger log = LoggerFactory.getLogger(HomeMove.class);
