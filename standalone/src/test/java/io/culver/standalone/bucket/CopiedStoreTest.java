@@ -53,7 +53,6 @@ class CopiedStoreTest {
             try (var server = new BucketServer(original, bucket, HASTY);
                     ImapClient client = server.inbox()) {
                 BucketServer.assertMail(MAIL, client);
-                server.run("objects adopt");
                 server.run("objects move");
             }
         }

@@ -126,15 +126,14 @@ final class BucketCheck {
                 throw new BucketException(marks.bucket, BucketFault.TWICE);
             }
         }
-        boolean isElsewhere = isElsewhere(own);
         // A test system on a volume snapshot shows only by its shorter waiting times.
-        boolean mayBeCopy = own.isCopy() || isElsewhere || keep.compareTo(own.keep()) < 0;
+        boolean mayBeCopy = own.isCopy() || isElsewhere(own) || keep.compareTo(own.keep()) < 0;
         for (Marks marks : found) {
             if (marks.isOfOther(own) || (mayBeCopy && marks.id.isPresent())) {
                 markShared(marks.bucket, own);
             }
         }
-        renew(found, own, isElsewhere && !isAdopting ? Depth.WRITING : depth);
+        renew(found, own, depth);
         askForPolicies();
     }
 
@@ -189,16 +188,17 @@ final class BucketCheck {
     /** Keeps the store that has taken the bucket from deleting, as long as this one runs. */
     private void keepShared(Bucket bucket, Installation own) {
         try {
-            if (sharedUntil(bucket, ObjectLimits.TOKEN_INTERVAL).isEmpty()) {
-                markShared(bucket, own);
-            }
+            markShared(bucket, own);
         } catch (BucketException e) {
             log.atDebug().setCause(e).log("Bucket not marked as shared; the next check retries");
         }
     }
 
-    /** A recent mark of another node will do. */
+    /** A mark of the last hour will do, also another node's. */
     private void markShared(Bucket bucket, Installation own) {
+        if (sharedUntil(bucket, ObjectLimits.TOKEN_INTERVAL).isPresent()) {
+            return;
+        }
         long now = clock.millis();
         var _ =
                 write(
@@ -253,13 +253,12 @@ final class BucketCheck {
                                         it.owner
                                                 .map(BucketMark::number)
                                                 .equals(Optional.of(own.tokens().getLast())));
+        // At a new place, the store leaves the next token to an original that still runs.
+        Duration interval = ObjectLimits.TOKEN_INTERVAL.multipliedBy(isElsewhere(own) ? 2 : 1);
         boolean isDue =
                 depth != Depth.USUAL
                         || !own.keep().equals(keep)
-                        || Duration.between(own.renewed(), now)
-                                        .abs()
-                                        .compareTo(ObjectLimits.TOKEN_INTERVAL)
-                                >= 0;
+                        || Duration.between(own.renewed(), now).abs().compareTo(interval) >= 0;
         if (!haveLast || isDue) {
             boolean isNew = haveLast || own.tokens().isEmpty() || depth == Depth.ADOPTING;
             long token = isNew ? nextToken() : own.tokens().getLast();
