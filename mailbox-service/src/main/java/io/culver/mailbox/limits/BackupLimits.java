@@ -31,5 +31,8 @@ public final class BackupLimits {
      */
     public static final Duration SWEEPING_PAUSE = Duration.ofDays(7);
 
+    /** How long the command waits for a backup of the embedded store: 10 TB at 20 MB/s. */
+    public static final Duration EMBEDDED_COPY = Duration.ofDays(7);
+
     private BackupLimits() {}
 }

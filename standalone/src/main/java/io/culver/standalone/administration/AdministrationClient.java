@@ -3,6 +3,7 @@ package io.culver.standalone.administration;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.culver.mailbox.grpc.AdministrationToken;
+import io.culver.mailbox.limits.BackupLimits;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -119,16 +120,15 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
                 .toList();
     }
 
-    /**
-     * Copies the embedded store to a new directory on this machine. Has no deadline, as the service
-     * reads all mail.
-     */
+    /** Copies the embedded store to a new directory on this machine. */
     public WrittenBackup backUp(Path directory) {
         var request =
                 BackUpRequest.newBuilder().setDirectory(directory.toAbsolutePath().toString());
         var response =
-                ServiceCalls.change(
-                        () -> AdministrationGrpc.newBlockingStub(channel).backUp(request.build()));
+                ServiceCalls.change(() ->
+                        AdministrationGrpc.newBlockingStub(channel)
+                                .withDeadlineAfter(BackupLimits.EMBEDDED_COPY)
+                                .backUp(request.build()));
         return new WrittenBackup(
                 response.getIsOnStoresDisk() ? StoreBackup.Disk.OF_STORE : StoreBackup.Disk.OTHER,
                 response.hasRestorableUntilMilliseconds()
