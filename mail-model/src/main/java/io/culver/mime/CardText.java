@@ -56,6 +56,9 @@ public final class CardText {
 
     private static final List<String> PREVIEWED = List.of("SUMMARY", "LOCATION", "DESCRIPTION");
 
+    /** Characters of a property's name and parameters that are repeated for its rest. */
+    private static final int HEAD_MAX = 1024;
+
     private CardText() {}
 
     /**
@@ -110,6 +113,20 @@ public final class CardText {
         return use == TextUse.PREVIEW
                 ? String.join("\n", previewed.tailMap(0).values())
                 : text.toString();
+    }
+
+    /**
+     * What must precede the rest of a text so that {@link #of} reads it as it would after this
+     * block: the mark of a card, and the head of the property in which the block ends.
+     */
+    public static String contextAfter(String block) {
+        if (!BEGINNING.matcher(block).lookingAt()) {
+            return "";
+        }
+        String unfolded = FOLD.matcher(block).replaceAll("");
+        Line last = Line.of(unfolded.substring(unfolded.lastIndexOf('\n') + 1));
+        String head = last.head.substring(0, Math.min(last.head.length(), HEAD_MAX));
+        return "BEGIN:VCARD\n" + (head.isEmpty() ? "" : head + ":");
     }
 
     private static String value(Line line, Iterator<String> following) throws IOException {

@@ -1,11 +1,12 @@
 package io.culver.mime;
 
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -16,26 +17,38 @@ final class HtmlAttributes {
     /** The longest value that is kept. */
     static final int VALUE_MAX = 2048;
 
-    /**
-     * Of all values of a kind. Values are shorter once their entities are resolved, so twice as
-     * much is collected.
-     */
-    private static final int ALL_MAX = MimeLimits.HTML_TEXT_MAX / 4;
+    /** Characters that are kept for the end of the document. More are passed on at once. */
+    private static final int KEPT = 1 << 20;
+
+    /** What a value counts beyond its characters, for the objects that hold it. */
+    private static final int VALUE_COST = 16;
+
+    /** Of a comment that is passed on in parts, so that phrases across them are found. */
+    private static final int REPEATED = 1 << 16;
 
     /** Links that are not worth searching: within the document, to its parts, and scripts. */
     private static final List<String> NO_LINKS = List.of("#", "cid:", "data:", "javascript:");
 
     private final TextUse use;
-    private final Values labels = new Values();
-    private final Values links = new Values();
-    private final StringBuilder comments = new StringBuilder(0);
+    private final Consumer<String> aside;
 
-    HtmlAttributes(TextUse use) {
+    /**
+     * As written: entities are resolved later, as Java takes many times as long to compile a method
+     * that contains itself.
+     */
+    private final Set<String> labels = new LinkedHashSet<>();
+
+    private final Set<String> links = new LinkedHashSet<>();
+    private final StringBuilder comments = new StringBuilder(0);
+    private int length;
+
+    HtmlAttributes(TextUse use, Consumer<String> aside) {
         this.use = use;
+        this.aside = aside;
     }
 
     /** Where the value of an attribute goes; absent if it is no text. */
-    Optional<Values> of(String tag, CharSequence name) {
+    Optional<Set<String>> of(String tag, CharSequence name) {
         if ("href".contentEquals(name)) {
             return use.hasLinks() && (tag.equals("a") || tag.equals("area"))
                     ? Optional.of(links)
@@ -46,23 +59,51 @@ final class HtmlAttributes {
                 : Optional.empty();
     }
 
-    /** Outlook shows some comments, so a legal hold searches them all. */
-    void addToComments(int c) {
-        if (use == TextUse.EVIDENCE && comments.length() < MimeLimits.HTML_TEXT_MAX) {
-            comments.append((char) c);
+    /** Adds a value to what {@link #of} has returned. */
+    void add(Set<String> values, String value) throws IOException {
+        length += values.add(value) ? value.length() + VALUE_COST : 0;
+        if (length > KEPT) {
+            aside.accept(takeValues());
         }
     }
 
-    /** Appends each value once, on its own line. */
-    void appendTo(StringBuilder text) throws IOException {
+    /** Outlook shows some comments, so a legal hold searches them all. */
+    void addToComments(int c) throws IOException {
+        if (use == TextUse.EVIDENCE && comments.append((char) c).length() > KEPT) {
+            aside.accept(commentsAsText());
+            comments.delete(0, KEPT - REPEATED);
+        }
+    }
+
+    /** Returns the values that are kept: each once, on its own line. */
+    String take() throws IOException {
+        return comments.isEmpty() ? takeValues() : takeValues() + '\n' + commentsAsText();
+    }
+
+    private String commentsAsText() throws IOException {
+        return HtmlText.ofAttribute(comments.toString().replaceAll("<[^<>]*+>", " "));
+    }
+
+    private String takeValues() throws IOException {
+        var text = new StringJoiner("\n");
         if (use != TextUse.PREVIEW) {
-            labels.appendTo(text, UnaryOperator.identity());
+            resolved(labels, UnaryOperator.identity()).forEach(text::add);
         }
-        links.appendTo(text, this::searched);
-        if (!comments.isEmpty()) {
-            text.append('\n')
-                    .append(HtmlText.ofAttribute(comments.toString().replaceAll("<[^<>]*+>", " ")));
+        resolved(links, this::searched).forEach(text::add);
+        labels.clear();
+        links.clear();
+        length = 0;
+        return text.toString();
+    }
+
+    private static Set<String> resolved(Set<String> written, UnaryOperator<String> form)
+            throws IOException {
+        Set<String> values = new LinkedHashSet<>();
+        for (String it : written) {
+            values.add(form.apply(HtmlText.ofAttribute(it)));
         }
+        values.remove("");
+        return values;
     }
 
     private String searched(String link) {
@@ -72,35 +113,5 @@ final class HtmlAttributes {
             }
         }
         return use == TextUse.SEARCH ? LinkTokens.hide(link) : link;
-    }
-
-    /** The values of one kind, as written. */
-    static final class Values {
-        private final Set<String> written = new LinkedHashSet<>();
-        private int length;
-
-        void add(String value) {
-            if (length + value.length() <= 2 * ALL_MAX && written.add(value)) {
-                length += value.length();
-            }
-        }
-
-        /**
-         * Entities are resolved here and not while the text is read, as Java takes many times as
-         * long to compile a method that contains itself.
-         */
-        private void appendTo(StringBuilder text, UnaryOperator<String> form) throws IOException {
-            Set<String> added = new HashSet<>();
-            int left = ALL_MAX;
-            for (String it : written) {
-                String value = form.apply(HtmlText.ofAttribute(it));
-                if (!value.isEmpty() && value.length() <= left && added.add(value)) {
-                    left -= value.length();
-                    if (text.length() + value.length() < MimeLimits.HTML_TEXT_MAX) {
-                        text.append(text.isEmpty() ? "" : "\n").append(value);
-                    }
-                }
-            }
-        }
     }
 }

@@ -7,12 +7,12 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Extracts the text of an HTML document: without tags, comments, scripts and styles, with character
  * references resolved and white space collapsed, a line for each block. Reads the document once as
- * a stream, and stops at {@link MimeLimits#HTML_TEXT_MAX} characters. Follows the tokenizer of the
- * HTML standard, §13.2.5.
+ * a stream. Follows the tokenizer of the HTML standard, §13.2.5.
  *
  * <p>This is our own code because jsoup builds a tree of the document: 4 MiB of hostile tags take
  * it 40 seconds or more than 256 MiB of heap.
@@ -22,6 +22,9 @@ public final class HtmlText {
     private static final int NOTHING = -2;
     private static final int NAME_MAX = 32;
     private static final int BLOCK = 1024;
+
+    /** Characters of text that a stream holds. */
+    private static final int STREAMED = 1 << 13;
 
     /** Enough for a preview after the padding of a newsletter. */
     private static final int PREVIEW_MAX = 4096;
@@ -59,17 +62,51 @@ public final class HtmlText {
     /** White space to append before the next character; 0 if none. */
     private char gap;
 
-    private HtmlText(Reader in, TextUse use, boolean isAttribute, int blockSize) {
+    /** Whether {@link #nextBlock} has taken text before that in {@link #text}. */
+    private boolean isContinued;
+
+    private boolean isEnded;
+
+    private HtmlText(Reader in, TextUse use, Consumer<String> aside) {
+        this(in, use, aside, false, BLOCK);
+    }
+
+    private HtmlText(
+            Reader in, TextUse use, Consumer<String> aside, boolean isAttribute, int blockSize) {
         this.in = in;
         this.use = use;
         this.isAttribute = isAttribute;
-        this.attributes = new HtmlAttributes(use);
+        this.attributes = new HtmlAttributes(use, aside);
         this.block = new char[blockSize];
     }
 
-    /** Extracts the text up to the limit, followed by that of {@link HtmlAttributes}. */
+    /**
+     * Extracts the text of a document that fits the heap, followed by that of {@link
+     * HtmlAttributes}. For a preview, only its beginning.
+     */
     public static String of(Reader html, TextUse use) throws IOException {
-        return new HtmlText(html, use, false, BLOCK).whole();
+        var others = new StringBuilder();
+        return new HtmlText(html, use, it -> others.append('\n').append(it)).whole() + others;
+    }
+
+    /**
+     * Extracts the same text as it is read, from a document of any length.
+     *
+     * @param aside receives the text of attributes, if it is too much to keep until the end
+     */
+    public static Reader reader(Reader html, TextUse use, Consumer<String> aside) {
+        return new BlockReader(new HtmlText(html, use, aside)::nextBlock);
+    }
+
+    private Optional<String> nextBlock() throws IOException {
+        if (isEnded) {
+            return Optional.empty();
+        }
+        isEnded = !readText(STREAMED);
+        String next = isEnded ? withAttributes() : text.toString();
+        isContinued = true;
+        text.setLength(0);
+        return Optional.of(next);
     }
 
     /**
@@ -77,7 +114,7 @@ public final class HtmlText {
      * preview, as most of a newsletter is markup.
      */
     static String ownWords(Reader html) throws IOException {
-        var document = new HtmlText(html, TextUse.PREVIEW, false, BLOCK);
+        var document = new HtmlText(html, TextUse.PREVIEW, _ -> {});
         int wanted = 2 * MessageMeta.MAX_PREVIEW;
         while (wanted < PREVIEW_MAX && document.readText(wanted)) {
             Optional<String> full = PreviewLine.ofBeginning(document.text.toString());
@@ -91,8 +128,16 @@ public final class HtmlText {
 
     private String whole() throws IOException {
         readText();
-        attributes.appendTo(text);
-        return text.toString();
+        return withAttributes();
+    }
+
+    private String withAttributes() throws IOException {
+        String values = attributes.take();
+        return text.append(values.isEmpty() || !hasText() ? "" : "\n").append(values).toString();
+    }
+
+    private boolean hasText() {
+        return isContinued || !text.isEmpty();
     }
 
     /** Resolves the character references of a text without tags. */
@@ -101,6 +146,7 @@ public final class HtmlText {
                 new HtmlText(
                         new StringReader(written),
                         TextUse.FILTER,
+                        _ -> {},
                         true,
                         Math.min(written.length(), BLOCK));
         value.readText();
@@ -108,7 +154,7 @@ public final class HtmlText {
     }
 
     private void readText() throws IOException {
-        var _ = readText(use == TextUse.PREVIEW ? PREVIEW_MAX : MimeLimits.HTML_TEXT_MAX);
+        var _ = readText(use == TextUse.PREVIEW ? PREVIEW_MAX : Integer.MAX_VALUE);
     }
 
     /** False if the document ends before the text has this length. */
@@ -221,14 +267,16 @@ public final class HtmlText {
         do {
             c = next();
         } while (isSpace(c));
-        Optional<HtmlAttributes.Values> wanted = attributes.of(tag, word);
+        Optional<Set<String>> wanted = attributes.of(tag, word);
         if (wanted.isEmpty() && (c == '"' || c == '\'')) {
             skipTo((char) c);
             return next();
         }
         word.setLength(0);
         c = value(c, word);
-        wanted.ifPresent(it -> it.add(word.toString()));
+        if (wanted.isPresent()) {
+            attributes.add(wanted.get(), word.toString());
+        }
         return c;
     }
 
@@ -369,7 +417,7 @@ public final class HtmlText {
             gap = gap == '\n' ? '\n' : ' ';
             return;
         }
-        if (gap != 0 && !text.isEmpty()) {
+        if (gap != 0 && hasText()) {
             text.append(gap);
         }
         gap = 0;

@@ -2,8 +2,8 @@ package io.culver.mime;
 
 import io.culver.model.BodyFields;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.StringReader;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -42,20 +42,26 @@ enum Markup {
         };
     }
 
-    String textOf(Reader part, TextUse use) throws IOException {
-        String written = beginning(part);
-        String shown =
-                switch (this) {
-                    case CARD -> CardText.of(written, use);
-                    case OTHER_HTML -> HtmlText.of(new StringReader(written), use);
-                    case ENRICHED -> COMMAND.matcher(written).replaceAll("$1");
-                    case XML ->
-                            HtmlText.ofAttribute(
-                                    TAG.matcher(written.replace("<![CDATA[", "").replace("]]>", ""))
-                                            .replaceAll(Markup::values));
-                    case NO_TEXT -> "";
-                };
-        return use == TextUse.EVIDENCE ? written + "\n" + shown : shown;
+    /** The signs before which a long part is best divided. */
+    List<String> beginnings() {
+        return switch (this) {
+            case CARD -> List.of("BEGIN:VEVENT", "BEGIN:VCARD");
+            case OTHER_HTML, XML -> List.of("<");
+            case ENRICHED, NO_TEXT -> List.of();
+        };
+    }
+
+    String textOf(String written, TextUse use) throws IOException {
+        return switch (this) {
+            case CARD -> CardText.of(written, use);
+            case OTHER_HTML -> HtmlText.of(new StringReader(written), use);
+            case ENRICHED -> COMMAND.matcher(written).replaceAll("$1");
+            case XML ->
+                    HtmlText.ofAttribute(
+                            TAG.matcher(written.replace("<![CDATA[", "").replace("]]>", ""))
+                                    .replaceAll(Markup::values));
+            case NO_TEXT -> "";
+        };
     }
 
     private static String values(MatchResult tag) {
@@ -67,16 +73,5 @@ enum Markup {
                     .forEach(it -> values.append(it.group(it.start(1) < 0 ? 2 : 1)).append(' '));
         }
         return Matcher.quoteReplacement(values.toString());
-    }
-
-    private static String beginning(Reader part) throws IOException {
-        var text = new StringBuilder();
-        char[] block = new char[4096];
-        for (int count = 0;
-                count >= 0 && text.length() < MimeLimits.SEARCHED_CHARS_MAX;
-                count = part.read(block)) {
-            text.append(block, 0, count);
-        }
-        return text.toString();
     }
 }

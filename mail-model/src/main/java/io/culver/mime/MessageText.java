@@ -20,8 +20,8 @@ public final class MessageText {
         /** Receives the header of the message, which comes first, or of an embedded one. */
         void header(HeaderBlock header) throws IOException;
 
-        /** Is called before the name and the text of each part. */
-        default void begin(BodyPart part) {}
+        /** Receives a further text of a long part, while {@link #text} reads that part. */
+        default void aside(String text) {}
 
         /** Receives the decoded text of a part. It can only be read until this method returns. */
         void text(Reader text) throws IOException;
@@ -52,7 +52,7 @@ public final class MessageText {
         header(message);
         while (!next.isEmpty()) {
             BodyPart part = next.pop();
-            sink.begin(part);
+
             Optional<String> name = fileName(part.fields());
             if (name.isPresent()) {
                 sink.fileName(name.get());
@@ -77,7 +77,7 @@ public final class MessageText {
     }
 
     private void text(BodyPart.Leaf leaf) throws IOException {
-        Optional<Reader> text = PartText.of(leaf.fields(), in.span(leaf.body()), use);
+        Optional<Reader> text = PartText.of(leaf.fields(), in.span(leaf.body()), use, sink::aside);
         if (text.isPresent()) {
             sink.text(text.get());
         }

@@ -68,26 +68,11 @@ public final class MimeLimits {
 
     // Text for previews and searches
 
-    /** Characters of text that are extracted from HTML. */
-    public static final int HTML_TEXT_MAX = 1 << 20;
-
     /** Octets of a plain text part that are read for the preview of 256 characters. */
     static final int PREVIEW_PLAIN_OCTETS_MAX = 16 << 10;
 
     /** Octets of an HTML part that are read for the preview: style sheets precede the text. */
     static final int PREVIEW_HTML_OCTETS_MAX = 256 << 10;
-
-    /**
-     * Characters of a message's body and part headers that are searched. Another value changes what
-     * searches find.
-     */
-    public static final int SEARCHED_CHARS_MAX = 1 << 20;
-
-    /** Octets that are read for these characters: enough for base64 and much markup. */
-    public static final int SEARCHED_OCTETS_MAX = 4 << 20;
-
-    /** Text parts of at most this many octets in all fit into both budgets. */
-    public static final int WITHIN_BUDGET_OCTETS = SEARCHED_CHARS_MAX / 2;
 
     /** Octets of a message's own header that are searched. */
     public static final int SEARCHED_HEADER_OCTETS_MAX = 1 << 20;

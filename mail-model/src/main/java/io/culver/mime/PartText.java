@@ -5,17 +5,16 @@ import io.culver.model.RawText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
-import java.io.StringReader;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Decodes the text of a part: transfer encoding, charset, flowed lines and HTML. */
 public final class PartText {
     private PartText() {}
 
     /**
-     * Returns the text of a part, decoded as it is read; of HTML at most {@link
-     * MimeLimits#HTML_TEXT_MAX} characters. Absent if the part is not text or has an unknown
-     * encoding.
+     * Returns the text of a part, decoded as it is read. Absent if the part is not text or has an
+     * unknown encoding.
      *
      * @param body the part's octets as they are in the message
      */
@@ -43,20 +42,37 @@ public final class PartText {
         return isMarkup ? MarkupCharset.reader(octets, charset) : Charsets.reader(octets, charset);
     }
 
-    /** As {@link #of(BodyFields, InputStream)}, for any use. */
+    /** As {@link #of(BodyFields, InputStream)}, for a use that needs only the running text. */
     public static Optional<Reader> of(BodyFields fields, InputStream body, TextUse use)
+            throws IOException {
+        return of(fields, body, use, _ -> {});
+    }
+
+    /**
+     * The same for any use.
+     *
+     * @param aside receives, while a long part is read, texts that would interrupt its running
+     *     text, such as the targets of its links
+     */
+    static Optional<Reader> of(
+            BodyFields fields, InputStream body, TextUse use, Consumer<String> aside)
             throws IOException {
         boolean isText = fields.type().octets().equalsIgnoreCase("text");
         Optional<Reader> written = isText ? asWritten(fields, body) : Optional.empty();
         if (written.isEmpty()) {
             return written;
         }
-        if (fields.is("text", "html")) {
-            return Optional.of(new StringReader(HtmlText.of(written.get(), use)));
-        }
         Optional<Markup> markup = use == TextUse.FILTER ? Optional.empty() : Markup.of(fields);
+        boolean isOtherHtml = markup.equals(Optional.of(Markup.OTHER_HTML));
+        if (fields.is("text", "html") || (isOtherHtml && use != TextUse.EVIDENCE)) {
+            return Optional.of(
+                    use == TextUse.PREVIEW
+                            ? Reader.of(HtmlText.of(written.get(), use))
+                            : HtmlText.reader(written.get(), use, aside));
+        }
         if (markup.isPresent()) {
-            return Optional.of(new StringReader(markup.get().textOf(written.get(), use)));
+            return Optional.of(
+                    new BlockReader(new MarkupBlocks(markup.get(), written.get(), use, aside)));
         }
         if (fields.is("text", "plain") && has(fields, "format", "flowed")) {
             return written.map(text -> new FlowedReader(text, has(fields, "delsp", "yes")));

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,13 +68,17 @@ class HtmlTextTest {
     }
 
     @Test
-    void limitsLinks() throws IOException {
+    void passesOnLinksThatAreTooManyToKeep() throws IOException {
         var html = new StringBuilder();
         for (int i = 0; i < 200_000; i++) {
             html.append("<a href=\"http://example.com/").append(i).append("\">");
         }
-        int length = HtmlText.of(new StringReader(html.toString()), TextUse.SEARCH).length();
-        assertTrue(length > 200_000 && length < MimeLimits.HTML_TEXT_MAX / 2, "" + length);
+        List<String> texts = new ArrayList<>();
+        texts.add(
+                HtmlText.reader(new StringReader(html.toString()), TextUse.SEARCH, texts::add)
+                        .readAllAsString());
+        assertEquals(200_000, texts.stream().flatMap(String::lines).distinct().count());
+        assertTrue(texts.stream().allMatch(it -> it.length() < 1 << 20));
     }
 
     @Test
@@ -84,10 +90,10 @@ class HtmlTextTest {
     }
 
     @Test
-    void stopsAtTheLimit() throws IOException {
-        int max = MimeLimits.HTML_TEXT_MAX;
-        assertEquals(max, HtmlText.of(new StringReader("x".repeat(max)), TextUse.FILTER).length());
+    void streamsTheSameTextToItsEnd() throws IOException {
+        String html = "<p>old <b>har</b>bour &amp; sea".repeat(100_000) + "<img alt=end>";
         assertEquals(
-                max, HtmlText.of(new StringReader("x".repeat(max + 1)), TextUse.FILTER).length());
+                "old harbour & sea\n".repeat(100_000) + "end",
+                HtmlText.reader(new StringReader(html), TextUse.SEARCH, _ -> {}).readAllAsString());
     }
 }

@@ -169,7 +169,13 @@ public final class SearchService implements AutoCloseable {
         Predicate<AccountId> hasCopy = config.copies().areKept() ? copyReader::has : _ -> false;
         return new SearchGrpcService(
                 config.name(),
-                new FindMessages(indexes, queryThreads, recent, follower, renewal::awaitBriefly),
+                new FindMessages(
+                        indexes,
+                        queryThreads,
+                        recent,
+                        follower,
+                        renewal::awaitBriefly,
+                        renewal::awaitCutMail),
                 findInCopy,
                 new EagerFollower(
                         follower, config.isEager(), indexes::isHere, hasCopy, timer, random),

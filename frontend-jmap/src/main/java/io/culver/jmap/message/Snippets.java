@@ -7,6 +7,7 @@ import io.culver.mime.PartText;
 import io.culver.mime.Spellings;
 import io.culver.mime.TextUse;
 import io.culver.mime.text.Substrings;
+import io.culver.mime.text.TextSpans;
 import io.culver.model.BodyPart;
 import io.culver.model.Normalization;
 import io.culver.model.SearchCriteria;
@@ -14,6 +15,7 @@ import io.culver.model.Span;
 import io.culver.model.email.EmailFilter;
 import io.culver.model.email.ObjectIds;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Marks the texts of a filter in the subject and the body of an email. The index also finds links
- * and attachments, which get no snippet. RFC 8621 §5
+ * and attached documents, which get no snippet. RFC 8621 §5
  */
 public final class Snippets {
     private static final int PREVIEW_OCTETS = 255;
@@ -37,10 +39,19 @@ public final class Snippets {
     /** Characters before the first match. */
     private static final int CONTEXT = 30;
 
-    /** Of each of the first text parts. */
+    /** The beginning of the first text parts, where most matches are, is read first. */
     private static final int READ_OCTETS = 256 << 10;
 
     private static final int READ_PARTS = 4;
+
+    /** Octets of whole parts that one call reads for the emails without such a match. */
+    private static final long WHOLE_OCTETS = 256 << 20;
+
+    /** Characters that are compared at a time. */
+    private static final int WINDOW = 1 << 16;
+
+    /** Those that the next window repeats: a match, and the preview around it. */
+    private static final int OVERLAP = 1 << 12;
 
     /** The texts of a filter that are marked. */
     private static final int TEXTS = 16;
@@ -49,6 +60,7 @@ public final class Snippets {
     private static final String CLOSE = "</mark>";
     private final Optional<List<String>> inSubject;
     private final Optional<List<String>> inBody;
+    private long octetsLeft = WHOLE_OCTETS;
 
     public Snippets(EmailFilter filter) {
         List<SearchCriteria.OfText> all = wanted(filter, true).toList();
@@ -117,28 +129,64 @@ public final class Snippets {
     }
 
     /** Reads no further part once one has a match. */
-    private static Optional<String> firstPreview(ReadEmail email, List<String> texts) {
-        List<BodyPart> invitations =
-                email.lists().attachments().stream()
-                        .filter(it -> it.fields().is("text", "calendar"))
+    private Optional<String> firstPreview(ReadEmail email, List<String> texts) {
+        List<BodyPart> parts =
+                Stream.of(
+                                email.lists().text(),
+                                email.lists().html(),
+                                TextSpans.parts(email.structure()))
+                        .flatMap(List::stream)
+                        .filter(it -> it.fields().type().octets().equalsIgnoreCase("text"))
+                        .distinct()
                         .toList();
-        return Stream.of(email.lists().text(), email.lists().html(), invitations)
-                .flatMap(List::stream)
-                .distinct()
-                .limit(READ_PARTS)
-                .flatMap(part -> preview(text(email, part), texts).stream())
-                .findFirst();
+        Optional<String> preview = Optional.empty();
+        for (int i = 0; i < Math.min(parts.size(), READ_PARTS) && preview.isEmpty(); i++) {
+            preview = preview(email, parts.get(i), READ_OCTETS, texts);
+        }
+        for (int i = 0; i < parts.size() && preview.isEmpty(); i++) {
+            long length = parts.get(i).body().length();
+            long cost = Math.max(length, READ_OCTETS); // so that it bounds the reads, too
+            if ((i >= READ_PARTS || length > READ_OCTETS) && cost <= octetsLeft) {
+                octetsLeft -= cost;
+                preview = preview(email, parts.get(i), length, texts);
+            }
+        }
+        return preview;
     }
 
-    private static String text(ReadEmail email, BodyPart part) {
-        try {
-            var beginning =
-                    new Span(part.body().offset(), Math.min(READ_OCTETS, part.body().length()));
-            Optional<Reader> text =
-                    PartText.of(part.fields(), email.open(beginning), TextUse.DISPLAY);
-            return text.isEmpty() ? "" : oneLine(text.get().readAllAsString());
+    private static Optional<String> preview(
+            ReadEmail email, BodyPart part, long octets, List<String> texts) {
+        var span = new Span(part.body().offset(), Math.min(octets, part.body().length()));
+        try (InputStream body = email.open(span)) {
+            Optional<Reader> text = PartText.of(part.fields(), body, TextUse.DISPLAY);
+            return text.isEmpty() ? Optional.empty() : preview(text.get(), texts);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Optional<String> preview(Reader text, List<String> texts) throws IOException {
+        var window = new StringBuilder();
+        char[] block = new char[OVERLAP];
+        boolean isFound = false;
+        while (true) {
+            int count = text.read(block);
+            window.append(block, 0, Math.max(count, 0));
+            if (count >= 0 && window.length() < WINDOW + (isFound ? OVERLAP : 0)) {
+                continue;
+            }
+            // Marking is slow, so it waits for a match, and for the text that follows it.
+            if (isFound || count < 0) {
+                Optional<String> preview = preview(oneLine(window.toString()), texts);
+                if (preview.isPresent() || count < 0) {
+                    return preview;
+                }
+            }
+            isFound =
+                    !isFound
+                            && texts.stream()
+                                    .anyMatch(CaseFolding.fold(window.toString())::contains);
+            window.delete(0, isFound ? 0 : window.length() - 2 * OVERLAP);
         }
     }
 

@@ -3,6 +3,7 @@ package io.culver.mime.text;
 import io.culver.mime.MimeLimits;
 import io.culver.model.EmailId;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The searchable text of one message, decoded.
@@ -28,6 +29,12 @@ public record MailText(
     /** A message without skipped documents. */
     public MailText(EmailId email, List<Field> header, List<String> partHeader, List<String> body) {
         this(email, header, partHeader, body, 0);
+    }
+
+    /** The same message with further texts in its body, and these skipped documents. */
+    public MailText with(List<String> texts, int nowSkipped) {
+        List<String> all = Stream.concat(body.stream(), texts.stream()).toList();
+        return new MailText(email, header, partHeader, all, nowSkipped);
     }
 
     /** The length of all texts. */

@@ -3,6 +3,7 @@ package io.culver.mime.text;
 import io.culver.mime.HeaderBlock;
 import io.culver.mime.HeaderField;
 import io.culver.mime.MessageText;
+import io.culver.mime.MimeLimits;
 import io.culver.mime.TextUse;
 import io.culver.model.BodyFields;
 import io.culver.model.BodyPart;
@@ -16,77 +17,45 @@ import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Extracts the searchable text of a message. RFC 9051 §6.4.4 */
 public final class TextExtractor implements MessageText.Sink {
+    /** Characters that are passed on at a time. */
+    private static final int PART = 1 << 16;
+
     private final List<MailText.Field> header = new ArrayList<>();
-    private final List<String> partHeader = new ArrayList<>();
-    private final BodyBudget body = new BodyBudget();
-    private final Iterator<String> longHtml;
-    private BodyBudget.Rank rank = BodyBudget.Rank.BODY;
-    private boolean isLongHtml;
+    private final TextSink body;
     private final char[] block = new char[8192];
     private boolean isInBody;
 
-    private TextExtractor(List<String> longHtml) {
-        this.longHtml = longHtml.iterator();
+    private TextExtractor(TextSink body) {
+        this.body = body;
     }
 
     /**
-     * Extracts the text. No content makes this fail.
+     * Extracts the text of a message that fits the heap. No content makes this fail.
      *
      * @param message its octets; parts without text may be missing
-     * @param longHtml what {@link LongHtml} has read, if these parts are missing
-     * @param attached the texts of its attached documents
-     * @param skipped see {@link MailText}
      */
     public static MailText extract(
-            EmailId email,
-            MessageMeta meta,
-            InputStream message,
-            List<String> longHtml,
-            List<String> attached,
-            int skipped) {
-        return new TextExtractor(longHtml)
-                .extract(email, meta, message, attached, skipped, TextUse.SEARCH);
+            EmailId email, MessageMeta meta, InputStream message, TextUse use) {
+        var body = new HeldTexts(Long.MAX_VALUE);
+        return extract(email, meta, message, use, body).with(body.texts(), 0);
     }
 
-    /** The text in which a legal hold finds each substring. */
-    public static MailText asEvidence(
-            EmailId email, MessageMeta meta, InputStream message, List<String> longHtml) {
-        return new TextExtractor(longHtml)
-                .extract(email, meta, message, List.of(), 0, TextUse.EVIDENCE);
-    }
-
-    private MailText extract(
-            EmailId email,
-            MessageMeta meta,
-            InputStream message,
-            List<String> attached,
-            int skipped,
-            TextUse use) {
+    /** The same for a message of any size: passes its body on, and returns only its headers. */
+    public static MailText extract(
+            EmailId email, MessageMeta meta, InputStream message, TextUse use, TextSink body) {
+        var extractor = new TextExtractor(body);
         try {
-            MessageText.read(meta.structure(), message, use, this);
+            MessageText.read(meta.structure(), message, use, extractor);
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // memory has no I/O errors
+            throw new UncheckedIOException(e); // the streams of messages throw only unchecked ones
         }
+        List<MailText.Field> header = extractor.header;
         header.addAll(EnvelopeAddresses.missing(meta.envelope(), header));
-        addPartHeaders(meta.structure(), body.left(BodyBudget.Rank.FILE));
-        return new MailText(
-                email,
-                header,
-                partHeader,
-                Stream.concat(body.texts(), attached.stream()).toList(),
-                skipped);
-    }
-
-    @Override
-    public void begin(BodyPart part) {
-        rank = BodyBudget.Rank.of(part);
-        isLongHtml = LongHtml.is(part);
+        return new MailText(email, header, partHeaders(meta.structure()), List.of());
     }
 
     /** The first header is the message's own; headers of embedded messages belong to the body. */
@@ -95,7 +64,7 @@ public final class TextExtractor implements MessageText.Sink {
         for (HeaderField field : block.fields()) {
             String text = field.text();
             if (isInBody) {
-                body.add(BodyBudget.Rank.BODY, field.name() + ": " + text);
+                body.add(field.name() + ": " + text);
             } else {
                 header.add(new MailText.Field(field.name(), text));
             }
@@ -105,41 +74,43 @@ public final class TextExtractor implements MessageText.Sink {
 
     @Override
     public void text(Reader text) throws IOException {
-        if (isLongHtml && longHtml.hasNext()) {
-            body.add(rank, longHtml.next());
-            return;
+        TextSink.Text out = body.open();
+        var part = new StringBuilder();
+        for (int count = 0; count >= 0 && !body.isFull(); count = text.read(block)) {
+            if (part.append(block, 0, count).length() >= PART) {
+                out.append(part.toString());
+                part.setLength(0);
+            }
         }
-        int charsLeft = body.left(rank);
-        var read = new StringBuilder();
-        int count = 0;
-        while (count >= 0 && read.length() < charsLeft) {
-            read.append(block, 0, Math.min(count, charsLeft - read.length()));
-            count = text.read(block);
-        }
-        body.add(rank, read.toString());
+        out.append(part.toString());
+        out.end();
+    }
+
+    @Override
+    public void aside(String text) {
+        body.add(text);
     }
 
     @Override
     public void fileName(String name) {
-        body.add(BodyBudget.Rank.NAME, name);
+        body.add(name);
     }
 
-    private void addPartHeaders(BodyPart message, int chars) {
-        int charsLeft = chars;
+    /** The structure has at most {@link MimeLimits#TEXTS_OCTETS_MAX} of them. */
+    private static List<String> partHeaders(BodyPart message) {
+        List<String> texts = new ArrayList<>();
         Deque<BodyPart> next = new ArrayDeque<>();
         next.push(message);
-        while (!next.isEmpty() && charsLeft > 0) {
+        while (!next.isEmpty()) {
             BodyPart part = next.pop();
-            String text = partHeader(part.fields());
-            String cut = text.substring(0, Math.min(text.length(), charsLeft));
-            charsLeft -= cut.length();
-            partHeader.add(cut);
+            texts.add(partHeader(part.fields()));
             switch (part) {
                 case BodyPart.Leaf _ -> {}
                 case BodyPart.Multipart multipart -> multipart.parts().forEach(next::push);
                 case BodyPart.Embedded embedded -> next.push(embedded.content());
             }
         }
+        return texts;
     }
 
     private static String partHeader(BodyFields fields) {

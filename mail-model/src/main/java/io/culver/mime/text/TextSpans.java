@@ -8,15 +8,11 @@ import io.culver.model.Span;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Finds the ranges of a message that contain searchable text: its header, text parts, and the
- * headers of embedded messages. Together they have at most {@link MimeLimits#SEARCHED_OCTETS_MAX}
- * of text, not counting the message's own header and {@link LongHtml}. Attached texts get what the
- * others leave.
+ * headers of embedded messages.
  */
 public final class TextSpans {
     /** Ranges with a smaller gap are joined: reading the gap costs less than another read. */
@@ -24,44 +20,28 @@ public final class TextSpans {
 
     private TextSpans() {}
 
-    /** A part's text, or the header of an embedded message. */
-    private record Text(Span span, BodyBudget.Rank rank) {}
-
     /** Returns the ranges in ascending order. */
     public static List<Span> of(BodyPart message) {
-        List<Text> texts = texts(message);
-        Map<BodyBudget.Rank, Long> left = shares(texts);
         List<Span> spans = new ArrayList<>();
         add(header(message), spans);
-        for (Text text : texts) {
-            long length = Math.min(text.span.length(), left.getOrDefault(text.rank, 0L));
-            left.merge(text.rank, -length, Long::sum);
-            add(new Span(text.span.offset(), length), spans);
+        for (BodyPart part : parts(message)) {
+            if (part instanceof BodyPart.Embedded embedded) {
+                add(embedded.content().header(), spans);
+            } else if (isText(part)) {
+                add(part.body(), spans);
+            }
         }
         return spans;
     }
 
-    /** The octets for each rank: what it needs of those that the ranks before it leave. */
-    private static Map<BodyBudget.Rank, Long> shares(List<Text> texts) {
-        Map<BodyBudget.Rank, Long> shares = new EnumMap<>(BodyBudget.Rank.class);
-        texts.forEach(it -> shares.merge(it.rank, it.span.length(), Long::sum));
-        long left = MimeLimits.SEARCHED_OCTETS_MAX;
-        for (Map.Entry<BodyBudget.Rank, Long> share : shares.entrySet()) {
-            share.setValue(Math.min(share.getValue(), left));
-            left -= share.getValue();
-        }
-        return shares;
-    }
-
-    /** Whether the text may exceed a budget, so that it matters what is read first. */
-    public static boolean mayExceedBudget(BodyPart message) {
-        return !LongHtml.parts(message).isEmpty()
-                || texts(message).stream().mapToLong(it -> it.span.length()).sum()
-                        > MimeLimits.WITHIN_BUDGET_OCTETS;
+    /** Whether the body of a part is searched as text. */
+    public static boolean isText(BodyPart part) {
+        return MessageText.hasNoParts(part)
+                || part.fields().type().octets().equalsIgnoreCase("text");
     }
 
     /** Whether a text part is a file or data, and not what programs show as the message. */
-    static boolean isAttached(BodyFields fields) {
+    public static boolean isAttached(BodyFields fields) {
         return !(fields.is("text", "plain")
                         || fields.is("text", "html")
                         || fields.is("text", "enriched"))
@@ -79,7 +59,7 @@ public final class TextSpans {
     }
 
     /** The message and all its parts, in the order of their octets. */
-    static List<BodyPart> parts(BodyPart message) {
+    public static List<BodyPart> parts(BodyPart message) {
         List<BodyPart> all = new ArrayList<>();
         Deque<BodyPart> next = new ArrayDeque<>(List.of(message));
         while (!next.isEmpty()) {
@@ -92,22 +72,6 @@ public final class TextSpans {
             }
         }
         return all;
-    }
-
-    private static List<Text> texts(BodyPart message) {
-        List<Text> texts = new ArrayList<>();
-        for (BodyPart part : parts(message)) {
-            if (part instanceof BodyPart.Embedded embedded) {
-                texts.add(new Text(embedded.content().header(), BodyBudget.Rank.BODY));
-            } else if (MessageText.hasNoParts(part)) {
-                texts.add(new Text(part.body(), BodyBudget.Rank.BODY));
-            } else if (part.fields().type().octets().equalsIgnoreCase("text")
-                    && part.body().length() > 0
-                    && !LongHtml.is(part)) {
-                texts.add(new Text(part.body(), BodyBudget.Rank.of(part)));
-            }
-        }
-        return texts;
     }
 
     private static void add(Span span, List<Span> spans) {

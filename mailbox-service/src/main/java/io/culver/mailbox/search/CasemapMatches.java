@@ -3,7 +3,9 @@ package io.culver.mailbox.search;
 import io.culver.mailbox.domain.TextMatches;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mime.UnicodeCasemap;
-import io.culver.mime.text.FoldedMail;
+import io.culver.mime.text.MailText;
+import io.culver.mime.text.TextFinder;
+import io.culver.mime.text.TextSink;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
@@ -63,11 +65,11 @@ final class CasemapMatches {
                         texts.until(deadline),
                         MailboxLimit.COMPARED_TIME),
                 (email, text, hasDocuments) -> {
-                    if (FoldedMail.byCasemap(text).contains(wanted)) {
+                    if (contains(TextFinder.byCasemap(List.of(wanted)), text, wanted)) {
                         found.addLong(email.value());
                     } else if (hasDocuments
                             && !TextScan.isAboutHeader(wanted)
-                            && !FoldedMail.of(text).contains(wanted)) {
+                            && !contains(TextFinder.of(List.of(wanted)), text, wanted)) {
                         undecided.addLong(email.value());
                     }
                 });
@@ -76,5 +78,10 @@ final class CasemapMatches {
             found.or(undecided);
         }
         return TextMatches.unscored(found);
+    }
+
+    private static boolean contains(
+            TextFinder finder, Function<TextSink, MailText> text, SearchCriteria.OfText wanted) {
+        return finder.with(text.apply(finder)).contains(wanted);
     }
 }

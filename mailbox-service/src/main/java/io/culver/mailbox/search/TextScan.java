@@ -14,11 +14,12 @@ import io.culver.mailbox.store.Store;
 import io.culver.mime.ListedFields;
 import io.culver.mime.TextUse;
 import io.culver.mime.text.AttachedDocuments;
-import io.culver.mime.text.FoldedMail;
-import io.culver.mime.text.LongHtml;
 import io.culver.mime.text.MailText;
+import io.culver.mime.text.PieceStream;
 import io.culver.mime.text.SparseMessage;
 import io.culver.mime.text.TextExtractor;
+import io.culver.mime.text.TextFinder;
+import io.culver.mime.text.TextSink;
 import io.culver.mime.text.TextSpans;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -32,18 +33,18 @@ import io.culver.model.Span;
 import io.culver.model.share.Effort;
 import io.culver.model.time.Clocks;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
@@ -87,12 +88,13 @@ public final class TextScan {
     /** Receives the texts of messages. */
     interface Visitor {
         /**
-         * Called with each message.
+         * Called with each message; once more if it proves damaged while it is read.
          *
+         * @param text passes the body to a sink, and returns the headers
          * @param hasDocuments whether the message has attached documents, whose text is not in
          *     {@code text}: only the search service reads them
          */
-        void visit(EmailId email, MailText text, boolean hasDocuments);
+        void visit(EmailId email, Function<TextSink, MailText> text, boolean hasDocuments);
     }
 
     /**
@@ -146,7 +148,8 @@ public final class TextScan {
                 wanted,
                 SCAN,
                 (email, text, hasDocuments) -> {
-                    FoldedMail mail = FoldedMail.of(text);
+                    var finder = TextFinder.of(wanted);
+                    TextFinder.Matches mail = finder.with(text.apply(finder));
                     for (int i = 0; i < wanted.size(); i++) {
                         if (mail.contains(wanted.get(i))) {
                             found.get(i).addLong(email.value());
@@ -281,19 +284,32 @@ public final class TextScan {
         }
 
         private void visit(EmailId email, StoredMeta stored) {
+            requireTime();
+            MessageMeta meta = isListed ? stored.decodeListed() : stored.decode();
+            try {
+                visit(email, meta, () -> open(email, meta));
+            } catch (MailException failure) {
+                failure.rethrowUnless(MailError.CORRUPTION);
+                damages.report(account, email);
+                visit(email, meta, () -> new SparseMessage(SparseMessage.keptHeader(meta)));
+            }
+        }
+
+        private void visit(EmailId email, MessageMeta meta, Supplier<InputStream> message) {
+            visitor.visit(
+                    email,
+                    body -> TextExtractor.extract(email, meta, message.get(), TextUse.SEARCH, body),
+                    !AttachedDocuments.of(meta.structure()).isEmpty());
+        }
+
+        private void requireTime() {
             Effort.giveWay();
             if (isCallerGone.getAsBoolean() || clock.instant().isAfter(end)) {
                 throw budget.exceeded().refusal();
             }
-            MessageMeta meta = isListed ? stored.decodeListed() : stored.decode();
-            visitor.visit(
-                    email,
-                    TextExtractor.extract(
-                            email, meta, read(email, meta), longHtml(email, meta), List.of(), 0),
-                    !AttachedDocuments.of(meta.structure()).isEmpty());
         }
 
-        private SparseMessage read(EmailId email, MessageMeta meta) {
+        private InputStream open(EmailId email, MessageMeta meta) {
             if (isHeader && meta.header().isPresent()) {
                 return new SparseMessage(SparseMessage.keptHeader(meta));
             }
@@ -301,53 +317,23 @@ public final class TextScan {
                     isHeader
                             ? List.of(TextSpans.header(meta.structure()))
                             : TextSpans.of(meta.structure());
-            spans.forEach(this::spend);
-            // The first reader fetches several messages at once, of which another may be damaged.
-            Optional<List<SparseMessage.Piece>> pieces =
-                    pieces(reader, email, meta, spans)
-                            .or(() -> pieces(new BlobReader(octets, account), email, meta, spans));
-            if (pieces.isEmpty()) {
-                damages.report(account, email);
-            }
-            return new SparseMessage(pieces.orElseGet(() -> SparseMessage.keptHeader(meta)));
+            return PieceStream.ofMessage(spans, span -> read(email, meta, span));
         }
 
-        private void spend(Span span) {
+        private Octets read(EmailId email, MessageMeta meta, Span span) {
             octetsLeft -= span.length();
             if (octetsLeft < 0) {
                 throw MailboxLimit.SCAN_OCTETS.refusal();
             }
-        }
-
-        private List<String> longHtml(EmailId email, MessageMeta meta) {
-            Function<Span, Octets> read =
-                    span -> {
-                        spend(span);
-                        return octetsOf(new BlobReader(octets, account), email, meta, span);
-                    };
-            try {
-                return isHeader
-                        ? List.of()
-                        : LongHtml.texts(meta.structure(), read, TextUse.SEARCH);
-            } catch (MailException failure) {
-                failure.rethrowUnless(MailError.CORRUPTION);
-                damages.report(account, email);
-                return List.of();
+            if (span.offset() > 0) {
+                requireTime();
             }
-        }
-
-        /** Absent if stored octets are damaged. */
-        private static Optional<List<SparseMessage.Piece>> pieces(
-                BlobReader reader, EmailId email, MessageMeta meta, List<Span> spans) {
             try {
-                List<SparseMessage.Piece> pieces = new ArrayList<>();
-                for (Span span : spans) {
-                    pieces.add(SparseMessage.Piece.of(span, octetsOf(reader, email, meta, span)));
-                }
-                return Optional.of(pieces);
+                return octetsOf(reader, email, meta, span);
             } catch (MailException failure) {
+                // That reader fetches several messages at once, of which another may be damaged.
                 failure.rethrowUnless(MailError.CORRUPTION);
-                return Optional.empty();
+                return octetsOf(new BlobReader(octets, account), email, meta, span);
             }
         }
 

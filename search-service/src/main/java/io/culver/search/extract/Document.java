@@ -1,6 +1,7 @@
 package io.culver.search.extract;
 
 import io.culver.search.extract.wire.DocumentHead;
+import io.culver.search.extract.wire.DocumentText;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -14,10 +15,13 @@ import java.util.function.Supplier;
  *     io.culver.model.MailException}
  * @param time the processor time that a worker may use
  * @param used receives the processor time that a worker has used
+ * @param parts receives the text of a long document; again from its beginning if a worker is
+ *     replaced
  */
 public record Document(
         String key,
         DocumentHead head,
         Supplier<InputStream> octets,
         Duration time,
-        Consumer<Duration> used) {}
+        Consumer<Duration> used,
+        DocumentText.Parts parts) {}

@@ -93,7 +93,7 @@ final class Worker implements Closeable {
 
     /** Waits until the worker is ready. False if it fails to start. */
     boolean isReady() {
-        return answer(SearchLimits.WORKER_START).skipped().isEmpty();
+        return answer(SearchLimits.WORKER_START, DocumentText.Parts.NONE).skipped().isEmpty();
     }
 
     /**
@@ -131,7 +131,7 @@ final class Worker implements Closeable {
                 kill(); // the worker would wait for the rest
             }
         }
-        return answer(wait);
+        return answer(wait, document.parts());
     }
 
     private void send(InputStream octets, Duration time) throws IOException {
@@ -151,9 +151,26 @@ final class Worker implements Closeable {
         }
     }
 
-    private DocumentText answer(Duration time) {
+    private DocumentText answer(Duration time, DocumentText.Parts parts) {
         try {
-            return inTime(time, () -> DocumentText.readFrom(in, SearchLimits.ATTACHMENT_CHARS));
+            while (true) {
+                DocumentText.Frame frame =
+                        inTime(
+                                time,
+                                () ->
+                                        DocumentText.Frame.readFrom(
+                                                in, SearchLimits.ATTACHMENT_CHARS));
+                Optional<DocumentText> response = frame.response();
+                if (response.isPresent()) {
+                    return response.get();
+                } else if (!parts.take(frame.text(), frame.isRunning())) {
+                    kill();
+                    return DocumentText.skipped(SkipReason.MESSAGE);
+                }
+            }
+        } catch (RuntimeException e) {
+            kill(); // it would send the rest in place of the next document's text
+            throw e;
         } catch (StreamCorruptedException _) {
             return failed(SkipReason.ANSWER);
         } catch (IOException _) {

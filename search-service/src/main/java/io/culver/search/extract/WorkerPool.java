@@ -43,8 +43,8 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
      */
     private boolean isBusy;
 
-    /** Why documents are skipped that made workers fail, by the key of the document. */
-    private final Cache<String, SkipReason> fatal =
+    /** How documents have made workers fail, by the key of the document. */
+    private final Cache<String, Failures> fatal =
             Caffeine.newBuilder()
                     .maximumSize(SearchLimits.SKIPPED_DOCUMENTS)
                     .expireAfterWrite(SearchLimits.SKIPPED_FOR)
@@ -73,9 +73,9 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
 
     @Override
     public DocumentText read(Document document) {
-        SkipReason known = fatal.getIfPresent(document.key());
-        if (known != null) {
-            return DocumentText.skipped(known);
+        Failures known = fatal.getIfPresent(document.key());
+        if (known != null && known.areFinal()) {
+            return DocumentText.skipped(known.reason());
         }
         try {
             permits.acquire();
@@ -103,12 +103,27 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
                 return text;
             }
             SkipReason reason = text.skipped().get();
+            if (reason == SkipReason.MESSAGE) {
+                return text; // the caller wants no more
+            }
             // A used worker may have failed because of earlier documents: this one is tried again.
             // So it is if the compiler may have taken its time.
             if (!worker.get().isOptimized() && (isFresh || reason == SkipReason.TIME)) {
-                fatal.put(document.key(), reason);
+                fatal.asMap().merge(document.key(), new Failures(reason, 1), Failures::plus);
                 return text;
             }
+        }
+    }
+
+    /** The workers that one document has ended, and the last reason. */
+    private record Failures(SkipReason reason, int count) {
+        Failures plus(Failures later) {
+            return new Failures(later.reason, count + later.count);
+        }
+
+        /** Only a crash may have had another cause than the document. */
+        boolean areFinal() {
+            return !reason.isCrash() || count > SearchLimits.CRASH_RETRIES;
         }
     }
 

@@ -9,6 +9,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,6 +26,7 @@ import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.search.Collector;
 import org.apache.lucene.search.CollectorManager;
 import org.apache.lucene.search.Query;
+import org.apache.lucene.util.BytesRef;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
@@ -59,6 +61,13 @@ public final class AccountIndex implements Closeable {
     private final CommitStamp opened;
     private final Review review;
     private final int commitEvery;
+
+    /** Lucene's count of changes at the opening, which makes the names of new pieces unique. */
+    private final long version;
+
+    /** How many messages were added in pieces since then. */
+    private final AtomicInteger readings = new AtomicInteger();
+
     private volatile ModSeq indexedSeq;
     private volatile Optional<EntryId> newest;
     private volatile ModSeq purged;
@@ -90,8 +99,9 @@ public final class AccountIndex implements Closeable {
         this.merges = merges;
         DirectoryReader reader = DirectoryReader.open(writer);
         this.segments = reader.leaves().size();
-        this.mayBeOutdated = hasOutdated(reader, opened.isReviewed());
-        this.review = new Review(opened.isReviewed() || !mayBeOutdated);
+        this.mayBeOutdated = hasOutdated(reader, opened.isWhole());
+        this.review = new Review(opened.isWhole() || !mayBeOutdated, !opened.isReviewed());
+        this.version = reader.getVersion();
         this.readers = new ReaderManager(reader);
         this.opened = opened;
         this.commitEvery = commitEvery;
@@ -100,10 +110,9 @@ public final class AccountIndex implements Closeable {
         this.purged = opened.purged();
     }
 
-    private static boolean hasOutdated(DirectoryReader reader, boolean isReviewed)
-            throws IOException {
+    private static boolean hasOutdated(DirectoryReader reader, boolean isWhole) throws IOException {
         try {
-            return OutdatedMail.mayBeIn(reader, isReviewed);
+            return OutdatedMail.mayBeIn(reader, isWhole);
         } catch (IOException | RuntimeException e) {
             reader.close();
             throw e;
@@ -219,6 +228,9 @@ public final class AccountIndex implements Closeable {
      */
     public void add(Collection<PreparedMail> mails) throws IOException {
         for (PreparedMail mail : mails) {
+            if (!mail.pieces().isEmpty()) {
+                pieces(mail.email()).replaceWith(mail.pieces());
+            }
             writer.updateDocument(
                     new Term(IndexFields.ID, IndexFields.id(mail.email().value())),
                     mail.document());
@@ -233,6 +245,14 @@ public final class AccountIndex implements Closeable {
         if (uncommitted.addAndGet(mails.size()) >= commitEvery) {
             commit();
         }
+    }
+
+    /**
+     * Begins to add a message in pieces. Waits for a running commit, which may have the format
+     * without them.
+     */
+    public synchronized PieceWriter pieces(EmailId email) {
+        return new PieceWriter(writer, email, version + "." + readings.incrementAndGet());
     }
 
     public Review review() {
@@ -250,7 +270,11 @@ public final class AccountIndex implements Closeable {
      */
     public Roaring64NavigableMap outdated() throws IOException {
         mayBeOutdated = false; // first, as another thread may be adding one
+        boolean wasOver = review.isOver();
         Roaring64NavigableMap outdated = read(review::outdated);
+        if (!wasOver && review.isOver() && opened.isReviewed()) {
+            uncommitted.incrementAndGet(); // so that no later search has to wait for a review
+        }
         if (!outdated.isEmpty() || !review.isOver()) {
             mayBeOutdated = true;
         }
@@ -260,7 +284,9 @@ public final class AccountIndex implements Closeable {
     /** Deletes these messages. */
     public void delete(Collection<EmailId> emails) throws IOException {
         for (EmailId email : emails) {
-            writer.deleteDocuments(new Term(IndexFields.ID, IndexFields.id(email.value())));
+            BytesRef id = IndexFields.id(email.value());
+            writer.deleteDocuments(
+                    new Term(IndexFields.ID, id), new Term(IndexFields.PIECE_OF, id));
             uncommitted.incrementAndGet();
         }
     }
@@ -353,7 +379,8 @@ public final class AccountIndex implements Closeable {
     public synchronized void commit() throws IOException {
         uncommitted.set(0);
         writer.setLiveCommitData(
-                opened.at(indexedSeq, newest, purged, review.isOver()).toUserData());
+                opened.at(readings.get() > 0, indexedSeq, newest, purged, review.isOver())
+                        .toUserData());
         writer.commit();
         buffered = 0;
     }
@@ -414,13 +441,15 @@ public final class AccountIndex implements Closeable {
     }
 
     /** The attached documents that are missing or cut short, for each message that has any. */
-    public List<SkippedDocuments> skipped() throws IOException {
+    public Map<EmailId, SkippedDocuments> skipped() throws IOException {
         return read(SkippedDocuments::in);
     }
 
     /** The number of messages. */
-    public int messages() {
-        return writer.getDocStats().numDocs;
+    public int messages() throws IOException {
+        return readings.get() > 0 || opened.format().equals(IndexFields.FORMAT_WITH_PIECES)
+                ? read(IndexReaders::messages)
+                : writer.getDocStats().numDocs;
     }
 
     /** How many average indexes take as many file handles as this one. */
@@ -451,7 +480,7 @@ public final class AccountIndex implements Closeable {
     }
 
     private boolean hasMerged() {
-        return messages() > 0 && writer.hasUncommittedChanges();
+        return writer.getDocStats().numDocs > 0 && writer.hasUncommittedChanges();
     }
 
     /** Closes without a commit. */

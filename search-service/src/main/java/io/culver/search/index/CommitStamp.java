@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param newest the newest log entry whose messages the index may contain; absent if unknown
  * @param purged the account's last loss of mail whose text the files no longer have
  * @param isReviewed whether no message that 0.6 has indexed is outdated
+ * @param isWhole the same for the messages of 0.7, too; a commit of 0.7 removes this
  */
 public record CommitStamp(
         AccountId account,
@@ -23,8 +24,10 @@ public record CommitStamp(
         ModSeq indexedSeq,
         Optional<EntryId> newest,
         ModSeq purged,
-        boolean isReviewed) {
+        boolean isReviewed,
+        boolean isWhole) {
     private static final String REVIEWED = "reviewed";
+    private static final String WHOLE = "whole";
     private static final String FORMAT = "format";
     private static final String ACCOUNT = "account";
     private static final String INDEXED_SEQ = "indexed_seq";
@@ -35,22 +38,41 @@ public record CommitStamp(
     /** The stamp of an empty index. */
     static CommitStamp empty(AccountId account) {
         return new CommitStamp(
-                account, IndexFields.FORMAT, ModSeq.ZERO, Optional.empty(), ModSeq.ZERO, false);
+                account,
+                IndexFields.FORMAT,
+                ModSeq.ZERO,
+                Optional.empty(),
+                ModSeq.ZERO,
+                false,
+                false);
     }
 
     boolean isEmpty() {
         return indexedSeq.equals(ModSeq.ZERO);
     }
 
-    CommitStamp at(ModSeq seq, Optional<EntryId> newestEntry, ModSeq lost, boolean reviewed) {
-
-        return new CommitStamp(account, IndexFields.FORMAT, seq, newestEntry, lost, reviewed);
+    CommitStamp at(
+            boolean hasPieces,
+            ModSeq seq,
+            Optional<EntryId> newestEntry,
+            ModSeq lost,
+            boolean isReviewOver) {
+        boolean isRaised = hasPieces || format.equals(IndexFields.FORMAT_WITH_PIECES);
+        return new CommitStamp(
+                account,
+                isRaised ? IndexFields.FORMAT_WITH_PIECES : IndexFields.FORMAT,
+                seq,
+                newestEntry,
+                lost,
+                isReviewed || isReviewOver,
+                isReviewOver);
     }
 
     Iterable<Map.Entry<String, String>> toUserData() {
         Map<String, String> userData = new HashMap<>();
         userData.put(FORMAT, format);
         userData.put(REVIEWED, Boolean.toString(isReviewed));
+        userData.put(WHOLE, Boolean.toString(isWhole));
         userData.put(ACCOUNT, account.toString());
         userData.put(INDEXED_SEQ, Long.toString(indexedSeq.value()));
         userData.put(PURGED_SEQ, Long.toString(purged.value()));
@@ -75,7 +97,8 @@ public record CommitStamp(
                             seq(userData, INDEXED_SEQ),
                             newest(userData),
                             purged(userData),
-                            isReviewed(userData)));
+                            Boolean.parseBoolean(userData.get(REVIEWED)),
+                            isWhole(userData)));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
@@ -85,8 +108,8 @@ public record CommitStamp(
         return userData.getOrDefault(FORMAT, "");
     }
 
-    static boolean isReviewed(Map<String, String> userData) {
-        return Boolean.parseBoolean(userData.get(REVIEWED));
+    static boolean isWhole(Map<String, String> userData) {
+        return Boolean.parseBoolean(userData.get(WHOLE));
     }
 
     /** Zero after a commit of version 0.4 or earlier. */

@@ -88,7 +88,17 @@ public final class CopiedIndex implements Closeable {
 
     /** Adds a message that the files lack. */
     public void add(MailText mail) throws IOException {
-        added.addDocument(PreparedMail.of(mail).document());
+        PreparedMail prepared = PreparedMail.of(mail);
+        var pieces = new PieceWriter(added, mail.email(), "added." + mail.email().value());
+        for (Piece piece : prepared.pieces()) {
+            pieces.add(piece);
+        }
+        added.addDocument(prepared.document());
+    }
+
+    /** Absent if the files are known to have no message that an earlier version has cut. */
+    public Optional<CutSigns> cutSigns() throws IOException {
+        return stamp.isWhole() ? Optional.empty() : Optional.of(CutSigns.in(copy));
     }
 
     /** Returns the email ids of all matching messages. */

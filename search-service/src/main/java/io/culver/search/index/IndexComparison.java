@@ -1,8 +1,13 @@
 package io.culver.search.index;
 
+import io.culver.model.Sha256;
 import java.io.IOException;
+import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,7 +25,6 @@ import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
-import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
@@ -39,6 +43,7 @@ public final class IndexComparison {
         this.both = minus(this.index.emails, minus(this.index.emails, this.fresh.emails));
         Set<String> fields = new HashSet<>(FieldInfos.getIndexedFields(index));
         fields.addAll(FieldInfos.getIndexedFields(fresh));
+        fields.remove(IndexFields.PIECE); // their names differ
         for (String field : fields) {
             compareTerms(field);
         }
@@ -106,24 +111,18 @@ public final class IndexComparison {
             long email = iterator.next();
             boolean isAlike =
                     Objects.equals(leftLong.get(email), rightLong.get(email))
-                            && Objects.equals(
-                                    body(left, index.document(email)),
-                                    body(right, fresh.document(email)));
+                            && index.bodies(email, left).equals(fresh.bodies(email, right));
             if (!isAlike) {
                 differing.addLong(email);
             }
         }
     }
 
-    private static @Nullable BytesRef body(StoredFields texts, int document) throws IOException {
-        return texts.document(document).getBinaryValue(IndexFields.BODY);
-    }
-
     /** One of the two indexes. */
     private static final class Side {
         private final DirectoryReader reader;
         private final Roaring64NavigableMap emails = new Roaring64NavigableMap();
-        private final Map<Long, Integer> documents = new HashMap<>();
+        private final Map<Long, List<Integer>> documents = new HashMap<>();
 
         /** The email id of each document; 0, which no email has, for deleted ones. */
         private final long[] emailOf;
@@ -139,14 +138,29 @@ public final class IndexComparison {
                         int document = leaf.docBase + ids.docID();
                         emailOf[document] = ids.longValue();
                         emails.addLong(ids.longValue());
-                        documents.put(ids.longValue(), document);
+                        documents
+                                .computeIfAbsent(ids.longValue(), _ -> new ArrayList<>())
+                                .add(document);
                     }
                 }
             }
         }
 
-        int document(long email) {
-            return documents.getOrDefault(email, 0);
+        /**
+         * The digests of a message's body, or of its pieces, which merges have brought into any
+         * order.
+         */
+        List<String> bodies(long email, StoredFields texts) throws IOException {
+            List<String> digests = new ArrayList<>();
+            for (int document : documents.getOrDefault(email, List.of())) {
+                BytesRef body = texts.document(document).getBinaryValue(IndexFields.BODY);
+                if (body != null) {
+                    MessageDigest digest = Sha256.create();
+                    digest.update(body.bytes, body.offset, body.length);
+                    digests.add(HexFormat.of().formatHex(digest.digest()));
+                }
+            }
+            return digests.stream().sorted().toList();
         }
 
         TermsEnum terms(String field) throws IOException {

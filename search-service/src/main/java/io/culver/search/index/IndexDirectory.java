@@ -151,7 +151,7 @@ final class IndexDirectory implements Closeable {
     boolean isOutdated() throws IOException {
         try (DirectoryReader reader = DirectoryReader.open(files)) {
             return OutdatedMail.mayBeIn(
-                    reader, CommitStamp.isReviewed(reader.getIndexCommit().getUserData()));
+                    reader, CommitStamp.isWhole(reader.getIndexCommit().getUserData()));
         }
     }
 

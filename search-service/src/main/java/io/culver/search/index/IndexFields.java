@@ -3,6 +3,7 @@ package io.culver.search.index;
 import io.culver.mime.CaseFolding;
 import java.util.List;
 import java.util.Optional;
+import org.apache.lucene.index.Term;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.NumericUtils;
 
@@ -17,6 +18,12 @@ public final class IndexFields {
     public static final String FORMAT = "10";
 
     /**
+     * The format of an index that has pieces. Version 0.7 would leave them behind when it deletes a
+     * message; the unknown format makes it build an index of its own.
+     */
+    static final String FORMAT_WITH_PIECES = "11";
+
+    /**
      * Indexes of these formats lack only {@link #UNLISTED} or {@link Spellings}, and are continued.
      */
     private static final List<String> EARLIER_FORMATS = List.of("8", "9");
@@ -25,11 +32,11 @@ public final class IndexFields {
      * Increase this when a change to decoding or case folding alters the indexed text. Messages
      * indexed by an earlier version stay searchable while they are indexed again.
      */
-    static final long DECODER_VERSION = 3;
+    static final long DECODER_VERSION = 4;
 
     /**
-     * That of version 0.6. Most of its messages need not be indexed again: see {@link
-     * OutdatedMail}.
+     * That of version 0.6. Most of its messages, and those of 0.7, need not be indexed again: see
+     * {@link Review}.
      */
     static final long DECODER_BEFORE_SPELLINGS = 2;
 
@@ -40,7 +47,7 @@ public final class IndexFields {
     static final String ID = "id";
 
     /** Doc values: the email id, which is what queries return. */
-    static final String EMAIL_ID = "email_id";
+    public static final String EMAIL_ID = "email_id";
 
     /**
      * Terms: each header line as a whole, {@code name: value}, case-folded. The lines of one field
@@ -77,11 +84,29 @@ public final class IndexFields {
     public static final String BODY = "body";
 
     /**
-     * Term: marks a message whose body has too many terms to list them all in {@link #BODY_TERMS}
-     * and {@link #BODY_PAIRS}. Each search reads such a body; they are rare. The term's text is the
-     * name {@link #BODY}.
+     * Term: marks a message of which an earlier version has listed only the first terms in {@link
+     * #BODY_TERMS} and {@link #BODY_PAIRS}. It is indexed again. The term's text is the name {@link
+     * #BODY}.
      */
-    public static final String UNLISTED = "unlisted";
+    static final String UNLISTED = "unlisted";
+
+    /**
+     * Term of a {@link Piece}: its message, as in {@link #ID}. Of the other fields, a piece has
+     * {@link #EMAIL_ID}, {@link #DECODER} and those of the body.
+     */
+    static final String PIECE_OF = "piece_of";
+
+    /** Terms of a piece: {@link #ANY_PIECE}, the name of its reading, and its own name. */
+    public static final String PIECE = "piece";
+
+    /** The term that each piece has. */
+    public static final Term ANY_PIECE = new Term(PIECE, "any");
+
+    /** Stored: the name of the piece in which the text of this one continues. */
+    public static final String NEXT = "next";
+
+    /** Stored: the octets at the beginning of a piece that are also the end of the one before. */
+    public static final String REPEATED = "repeated";
 
     /**
      * Doc values: {@link SkippedDocuments} of messages with attachments that could not be read
@@ -98,7 +123,9 @@ public final class IndexFields {
 
     /** Whether this version reads indexes of a format. */
     public static boolean isReadable(String format) {
-        return format.equals(FORMAT) || EARLIER_FORMATS.contains(format);
+        return format.equals(FORMAT)
+                || format.equals(FORMAT_WITH_PIECES)
+                || EARLIER_FORMATS.contains(format);
     }
 
     /** The field with the words of a header field. Absent if its words are not indexed. */

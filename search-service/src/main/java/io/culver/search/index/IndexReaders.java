@@ -17,6 +17,7 @@ import org.apache.lucene.search.CollectorManager;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
+import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.util.Bits;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
@@ -49,6 +50,12 @@ final class IndexReaders {
             }
         }
         return emails;
+    }
+
+    /** The number of these messages. */
+    static int messages(IndexReader reader) throws IOException {
+        return reader.numDocs()
+                - new IndexSearcher(reader).count(new TermQuery(IndexFields.ANY_PIECE));
     }
 
     /**

@@ -2,6 +2,8 @@ package io.culver.search.index;
 
 import io.culver.mime.CaseFolding;
 import io.culver.mime.text.MailText;
+import io.culver.model.EmailId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,24 +24,36 @@ import org.apache.lucene.util.UnicodeUtil;
  * Lucene looks up the length of each text, which took a tenth of the indexing time.
  */
 final class MailDocument {
-    private final Document document = new Document();
+    private final Document document;
     private final TermList lines = new TermList();
     private final TermList names = new TermList();
     private final BytesRefBuilder longHeader = new BytesRefBuilder();
     private final Map<String, TermList> headerWords = new TreeMap<>();
 
-    private MailDocument() {
+    private MailDocument(Document document) {
+        this.document = document;
         var budget = new TermBudget();
         IndexFields.WORD_HEADERS.forEach(name -> headerWords.put(name, new TermList(budget)));
     }
 
+    private static Document of(EmailId email) {
+        var document = new Document();
+        document.add(new NumericDocValuesField(IndexFields.EMAIL_ID, email.value()));
+        document.add(new NumericDocValuesField(IndexFields.DECODER, IndexFields.DECODER_VERSION));
+        return document;
+    }
+
+    /** What a piece has in common with the document of a message. */
+    static Document ofPiece(EmailId email, List<String> folded) {
+        Document document = of(email);
+        addBody(folded, new TermList(), new TermList(), document);
+        return document;
+    }
+
     static PreparedMail of(MailText mail) {
-        var builder = new MailDocument();
+        var builder = new MailDocument(of(mail.email()));
         long id = mail.email().value();
         builder.document.add(new StringField(IndexFields.ID, IndexFields.id(id), Store.NO));
-        builder.document.add(new NumericDocValuesField(IndexFields.EMAIL_ID, id));
-        builder.document.add(
-                new NumericDocValuesField(IndexFields.DECODER, IndexFields.DECODER_VERSION));
         mail.header().forEach(builder::addField);
         mail.partHeader().forEach(text -> builder.addNameless(CaseFolding.fold(text)));
         builder.document.add(builder.lines.field(IndexFields.HEADER, TermList.PRESENT));
@@ -49,7 +63,7 @@ final class MailDocument {
                     new BinaryDocValuesField(
                             IndexFields.LONG_HEADER, builder.longHeader.toBytesRef()));
         }
-        builder.addBody(mail.body());
+        List<Piece> pieces = builder.addBody(mail.body());
         builder.headerWords.forEach((name, words) ->
                 builder.document.add(
                         words.field(
@@ -58,7 +72,7 @@ final class MailDocument {
             builder.document.add(new NumericDocValuesField(IndexFields.SKIPPED, mail.skipped()));
         }
         return new PreparedMail(
-                mail.email(), builder.document, SkippedDocuments.isPassing(mail.skipped()));
+                mail.email(), builder.document, pieces, SkippedDocuments.isPassing(mail.skipped()));
     }
 
     private void addField(MailText.Field field) {
@@ -92,19 +106,30 @@ final class MailDocument {
         }
     }
 
-    private void addBody(List<String> texts) {
+    /** Returns the body in pieces instead, if it has too many terms. */
+    private List<Piece> addBody(List<String> texts) {
         var budget = new TermBudget();
-        var terms = new TermList(budget);
-        var pairs = new TermList(budget);
+        var body = new Document();
         List<String> folded = texts.stream().map(CaseFolding::fold).toList();
+        addBody(folded, new TermList(budget), new TermList(budget), body);
+        if (!budget.isSpent()) {
+            body.forEach(document::add);
+            return List.of();
+        }
+        List<Piece> pieces = new ArrayList<>();
+        var cutter = new PieceCutter(pieces::add);
+        texts.forEach(cutter::add);
+        cutter.finish();
+        return pieces;
+    }
+
+    private static void addBody(
+            List<String> folded, TermList terms, TermList pairs, Document document) {
         for (String text : folded) {
             TextTerms.add(text, terms, pairs);
         }
         document.add(terms.field(IndexFields.BODY_TERMS, TermList.COUNTED));
         document.add(pairs.field(IndexFields.BODY_PAIRS, TermList.PRESENT));
-        if (budget.isSpent()) {
-            document.add(new StringField(IndexFields.UNLISTED, IndexFields.BODY, Store.NO));
-        }
         if (!folded.isEmpty()) {
             document.add(new StoredField(IndexFields.BODY, joined(folded)));
         }

@@ -129,8 +129,7 @@ public final class OpenIndexes implements AutoCloseable {
     }
 
     public boolean isOpen(AccountId account) {
-        return locked(() -> Optional.ofNullable(slots.get(account)).flatMap(IndexSlot::opened))
-                .isPresent();
+        return opened(account).isPresent();
     }
 
     /** Whether this disk has an account's index, or is getting it. */
@@ -140,9 +139,16 @@ public final class OpenIndexes implements AutoCloseable {
 
     /** Whether an account's index is open and may have messages that must be indexed again. */
     public boolean isOutdated(AccountId account) {
-        return locked(() ->
-                Optional.ofNullable(slots.get(account)).flatMap(IndexSlot::opened).stream()
-                        .anyMatch(AccountIndex::mayBeOutdated));
+        return opened(account).filter(AccountIndex::mayBeOutdated).isPresent();
+    }
+
+    /** Whether an account's index is open and may have messages that an earlier version has cut. */
+    public boolean mayMissText(AccountId account) {
+        return opened(account).filter(it -> it.review().mayMissText()).isPresent();
+    }
+
+    private Optional<AccountIndex> opened(AccountId account) {
+        return locked(() -> Optional.ofNullable(slots.get(account)).flatMap(IndexSlot::opened));
     }
 
     /**

@@ -22,7 +22,7 @@ import org.roaringbitmap.longlong.Roaring64NavigableMap;
 /**
  * Finds the messages of an index that have to be indexed again: those that an earlier version
  * decoded, and those whose text is missing for a reason that may have passed. Of the messages that
- * 0.6 has indexed, only those are outdated that a review has chosen.
+ * 0.6 and 0.7 have indexed, only those are outdated that a {@link Review} has chosen.
  */
 final class OutdatedMail {
     private OutdatedMail() {}
@@ -37,8 +37,25 @@ final class OutdatedMail {
     }
 
     /** Whether the last commit of a reader may have outdated messages. */
-    static boolean mayBeIn(DirectoryReader reader, boolean isReviewed) throws IOException {
-        return !in(reader, _ -> !isReviewed).isEmpty();
+    static boolean mayBeIn(DirectoryReader reader, boolean isWhole) throws IOException {
+        return !in(reader, _ -> !isWhole).isEmpty();
+    }
+
+    /** Whether any of the chosen messages still has the entry that an earlier version wrote. */
+    static boolean hasEarlier(DirectoryReader reader, LongPredicate isChosen) throws IOException {
+        for (LeafReaderContext leaf : reader.leaves()) {
+            NumericDocValues ids = DocValues.getNumeric(leaf.reader(), IndexFields.EMAIL_ID);
+            NumericDocValues versions = DocValues.getNumeric(leaf.reader(), IndexFields.DECODER);
+            Bits live = leaf.reader().getLiveDocs();
+            for (int at = ids.nextDoc(); at != DocIdSetIterator.NO_MORE_DOCS; at = ids.nextDoc()) {
+                if (value(versions, at) < IndexFields.DECODER_VERSION
+                        && (live == null || live.get(at))
+                        && isChosen.test(ids.longValue())) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static void add(
@@ -62,8 +79,8 @@ final class OutdatedMail {
     }
 
     /**
-     * The messages whose text {@link Spellings} may change. Reads only the dictionaries, as a
-     * search for a part of a word does.
+     * The messages of 0.6 whose text {@link Spellings} may change. Reads only the dictionaries, as
+     * a search for a part of a word does.
      */
     static Roaring64NavigableMap withOtherSpellings(DirectoryReader reader) throws IOException {
         var emails = new Roaring64NavigableMap();
@@ -80,8 +97,10 @@ final class OutdatedMail {
             mark(segment, IndexFields.UNLISTED, _ -> true, documents);
             documents.or(DocValues.getBinary(segment, IndexFields.LONG_HEADER));
             NumericDocValues ids = DocValues.getNumeric(segment, IndexFields.EMAIL_ID);
+            NumericDocValues versions = DocValues.getNumeric(segment, IndexFields.DECODER);
             for (int at = ids.nextDoc(); at != DocIdSetIterator.NO_MORE_DOCS; at = ids.nextDoc()) {
-                if (documents.get(at)) {
+                if (documents.get(at)
+                        && value(versions, at) <= IndexFields.DECODER_BEFORE_SPELLINGS) {
                     emails.addLong(ids.longValue());
                 }
             }
@@ -111,7 +130,7 @@ final class OutdatedMail {
         return false;
     }
 
-    private static long value(NumericDocValues values, int document) throws IOException {
+    static long value(NumericDocValues values, int document) throws IOException {
         return values.advanceExact(document) ? values.longValue() : 0;
     }
 }

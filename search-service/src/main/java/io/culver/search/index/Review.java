@@ -1,66 +1,92 @@
 package io.culver.search.index;
 
-import io.culver.model.EmailId;
 import java.io.IOException;
-import java.util.Collection;
-import java.util.Objects;
+import java.util.function.Supplier;
 import org.apache.lucene.index.DirectoryReader;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
- * Which of the messages that 0.6 has indexed must be indexed again. They are chosen once after an
- * index is opened. That the review is over is recorded only by the index's next commit, so it
- * causes no write and no upload. Thread-safe.
+ * Which of the messages that 0.6 and 0.7 have indexed must be indexed again: those whose text they
+ * have cut, and those of 0.6 with other spellings. They are chosen once after an index is opened,
+ * until a commit records that none is left. Thread-safe.
  */
 public final class Review {
+    private final boolean hasSpellings;
+    private final Object choosing = new Object();
     private volatile boolean isOver;
-    private volatile @Nullable Roaring64NavigableMap chosen;
-    private volatile boolean knowsLarge;
+    private volatile boolean mayMissText;
+    private volatile @Nullable Roaring64NavigableMap respelled;
 
-    Review(boolean isOver) {
+    /** Null until they are chosen. */
+    private volatile @Nullable Roaring64NavigableMap cut;
+
+    /**
+     * @param hasSpellings whether messages of 0.6 may still have other spellings
+     */
+    Review(boolean isOver, boolean hasSpellings) {
         this.isOver = isOver;
+        this.mayMissText = !isOver;
+        this.hasSpellings = hasSpellings;
     }
 
     boolean isOver() {
         return isOver;
     }
 
-    /** Whether {@link #addLarge} is still awaited. */
-    public boolean lacksLarge() {
-        return !isOver && !knowsLarge;
+    /** Whether a message may be cut, so that bodies must not be searched yet. */
+    public boolean mayMissText() {
+        return mayMissText;
     }
 
-    /**
-     * Adds the messages whose text may exceed the budget, which the index does not know. To be
-     * called after {@link #outdated}.
-     */
-    public synchronized void addLarge(Collection<EmailId> emails) {
-        Roaring64NavigableMap all = Objects.requireNonNull(chosen);
-        emails.forEach(it -> all.addLong(it.value()));
-        knowsLarge = true;
+    /** Whether {@link #chooseCut} is still awaited. */
+    public boolean lacksCut() {
+        return !isOver && cut == null;
+    }
+
+    /** Finds out which messages were cut, unless that is known. Further callers wait. */
+    public void chooseCut(Supplier<Roaring64NavigableMap> choice) {
+        synchronized (choosing) {
+            if (lacksCut()) {
+                Roaring64NavigableMap chosen = choice.get();
+                mayMissText = !chosen.isEmpty();
+                cut = chosen;
+            }
+        }
+    }
+
+    /** Whether a message was chosen as cut. */
+    public synchronized boolean isCut(long email) {
+        Roaring64NavigableMap known = cut;
+        return known != null && known.contains(email);
     }
 
     /** Also true for each message while the choice is open. */
     public synchronized boolean mayChoose(long email) {
-        Roaring64NavigableMap known = chosen;
-        return lacksLarge() || (known != null && known.contains(email));
+        return lacksCut() || isCut(email) || isRespelled(email);
     }
 
-    /** All outdated messages that are known so far. */
+    private boolean isRespelled(long email) {
+        Roaring64NavigableMap known = respelled;
+        return known != null && known.contains(email);
+    }
+
+    /**
+     * All outdated messages that are known so far.
+     *
+     * @param reader the one that searches use
+     */
     synchronized Roaring64NavigableMap outdated(DirectoryReader reader) throws IOException {
-        Roaring64NavigableMap ofOtherCauses = OutdatedMail.in(reader, _ -> false);
-        if (isOver
-                || OutdatedMail.in(reader, _ -> true).getLongCardinality()
-                        == ofOtherCauses.getLongCardinality()) {
-            isOver = true;
-            return ofOtherCauses;
+        if (isOver) {
+            return OutdatedMail.in(reader, _ -> false);
         }
-        Roaring64NavigableMap known =
-                chosen == null ? OutdatedMail.withOtherSpellings(reader) : chosen;
-        chosen = known;
-        Roaring64NavigableMap outdated = OutdatedMail.in(reader, known::contains);
-        isOver = knowsLarge && outdated.getLongCardinality() == ofOtherCauses.getLongCardinality();
-        return outdated;
+        if (hasSpellings && respelled == null) {
+            respelled = OutdatedMail.withOtherSpellings(reader);
+        }
+        if (!lacksCut()) {
+            mayMissText = OutdatedMail.hasEarlier(reader, this::isCut);
+            isOver = !mayMissText && !OutdatedMail.hasEarlier(reader, this::isRespelled);
+        }
+        return OutdatedMail.in(reader, it -> isCut(it) || isRespelled(it));
     }
 }

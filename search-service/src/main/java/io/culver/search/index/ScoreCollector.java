@@ -30,7 +30,7 @@ final class ScoreCollector extends SimpleCollector {
     @Override
     public void collect(int doc) throws IOException {
         if (ids.advanceExact(doc)) {
-            found.put(ids.longValue(), scorer.score());
+            found.merge(ids.longValue(), scorer.score(), Math::max); // pieces share their id
         }
     }
 
@@ -57,7 +57,9 @@ final class ScoreCollector extends SimpleCollector {
         @Override
         public Ranking reduce(Collection<ScoreCollector> collectors) {
             var all = new TreeMap<Long, Float>();
-            collectors.forEach(collector -> all.putAll(collector.found));
+            for (ScoreCollector collector : collectors) {
+                collector.found.forEach((email, score) -> all.merge(email, score, Math::max));
+            }
             return Ranking.of(all);
         }
     }

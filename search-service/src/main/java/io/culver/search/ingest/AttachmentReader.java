@@ -4,6 +4,7 @@ import io.culver.mime.MessageText;
 import io.culver.mime.TransferEncoding;
 import io.culver.mime.text.AttachedDocuments;
 import io.culver.mime.text.PieceStream;
+import io.culver.mime.text.TextSink;
 import io.culver.model.AccountId;
 import io.culver.model.BodyFields;
 import io.culver.model.BodyPart;
@@ -22,6 +23,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Reads the text of the documents attached to an account's messages. */
 final class AttachmentReader {
@@ -43,14 +45,32 @@ final class AttachmentReader {
     }
 
     /**
-     * Returns the text of a message's documents.
+     * Returns the text of a message's documents, as far as it fits the heap.
      *
+     * @param retries how often they were read before because a worker had crashed, including this
+     *     time
      * @throws io.culver.model.MailException NO_SUCH_MESSAGE if the message was deleted
      */
-    Texts read(EmailId email, MessageMeta meta) {
-        var reading = new Reading(email, meta.sha256());
-        AttachedDocuments.of(meta.structure()).forEach(reading::read);
-        return new Texts(reading.texts, new SkippedDocuments(reading.skipped, reading.reasons));
+    Texts read(EmailId email, MessageMeta meta, int retries) {
+        var reading = new Reading(email, meta, new SkippedDocuments(0, Set.of(), retries));
+        List<BodyPart.Leaf> all = AttachedDocuments.of(meta.structure());
+        for (int i = 0; i < all.size(); i++) {
+            if (i < SearchLimits.ATTACHMENTS_PER_MESSAGE) {
+                reading.read(all.get(i));
+            } else {
+                reading.note(Optional.of(SkipReason.MESSAGE));
+            }
+        }
+        return new Texts(reading.texts, reading.skipped(), reading.unread);
+    }
+
+    /** Passes on the text of all documents, and returns those that are missing or cut short. */
+    SkippedDocuments stream(EmailId email, MessageMeta meta, Texts held, TextSink sink) {
+        held.texts.forEach(sink::add);
+        var reading = new Reading(email, meta, held.skipped);
+        reading.chars = held.chars();
+        held.unread.forEach(it -> reading.stream(it, sink));
+        return reading.skipped();
     }
 
     /** Whether a worker has been given a document. */
@@ -68,12 +88,18 @@ final class AttachmentReader {
      * The texts of a message's documents.
      *
      * @param skipped the documents that are missing or cut short
+     * @param unread the documents whose text did not fit, which are left to {@link #stream}
      */
-    record Texts(List<String> texts, SkippedDocuments skipped) {
+    record Texts(List<String> texts, SkippedDocuments skipped, List<Unread> unread) {
         static final Texts NONE = new Texts(List.of(), SkippedDocuments.NONE);
 
         Texts {
             texts = List.copyOf(texts);
+            unread = List.copyOf(unread);
+        }
+
+        Texts(List<String> texts, SkippedDocuments skipped) {
+            this(texts, skipped, List.of());
         }
 
         int chars() {
@@ -81,38 +107,107 @@ final class AttachmentReader {
         }
     }
 
+    /**
+     * A document whose text was not held.
+     *
+     * @param isLong whether it is known to have more than one response
+     */
+    record Unread(BodyPart.Leaf leaf, boolean isLong) {}
+
     /** Reads the documents of one message, within the limits of the whole message. */
     private final class Reading {
         private final EmailId email;
         private final String sha256;
         private final List<String> texts = new ArrayList<>();
-        private Duration used = Duration.ZERO;
-        private int charsLeft = SearchLimits.ATTACHMENT_CHARS_PER_MESSAGE;
-        private int count;
-        private int skipped;
+        private final List<Unread> unread = new ArrayList<>();
         private final Set<SkipReason> reasons = EnumSet.noneOf(SkipReason.class);
+        private final boolean isFirst;
+        private Duration used = Duration.ZERO;
+        private long chars;
+        private int skipped;
+        private int retries;
 
-        Reading(EmailId email, String sha256) {
+        Reading(EmailId email, MessageMeta meta, SkippedDocuments before) {
             this.email = email;
-            this.sha256 = sha256;
+            this.sha256 = meta.sha256();
+            this.skipped = before.count();
+            this.retries = before.retries();
+            this.isFirst = retries == 0;
+            reasons.addAll(before.reasons());
+        }
+
+        SkippedDocuments skipped() {
+            return new SkippedDocuments(skipped, reasons, skipped == 0 ? 0 : retries);
         }
 
         void read(BodyPart.Leaf leaf) {
-            count++;
-            DocumentText read = text(leaf);
-            if (read.skipped().isPresent()) {
-                skipped++;
-                reasons.add(read.skipped().get());
+            if (chars >= SearchLimits.ATTACHMENT_CHARS_HELD) {
+                unread.add(new Unread(leaf, false));
+                return;
             }
-            metrics.count(account, email, read.skipped());
-            String cut = read.text().substring(0, Math.min(read.text().length(), charsLeft));
-            charsLeft -= cut.length();
-            if (!cut.isEmpty()) {
-                texts.add(cut);
+            DocumentText read = brief(leaf, SearchLimits.ATTACHMENT_TIME_PER_MESSAGE, texts::add);
+            if (isLong(read)) {
+                unread.add(new Unread(leaf, true));
+            } else {
+                note(read.skipped());
             }
         }
 
-        private DocumentText text(BodyPart.Leaf leaf) {
+        void stream(Unread document, TextSink sink) {
+            if (!document.isLong) {
+                DocumentText read =
+                        brief(document.leaf, SearchLimits.LONG_ATTACHMENT_TIME, sink::add);
+                if (!isLong(read)) {
+                    note(read.skipped());
+                    return;
+                }
+            }
+            TextSink.Text running = sink.open();
+            DocumentText.Parts parts =
+                    (part, isRunning) -> {
+                        if (isRunning) {
+                            running.append(part);
+                        } else {
+                            sink.add(part);
+                        }
+                        chars += part.length();
+                        return chars < SearchLimits.ATTACHMENT_CHARS_PER_MESSAGE;
+                    };
+            DocumentText last =
+                    text(document.leaf, SearchLimits.LONG_ATTACHMENT_TIME, Optional.of(parts));
+            running.end();
+            sink.add(last.text());
+            note(last.skipped());
+        }
+
+        private static boolean isLong(DocumentText read) {
+            return read.skipped().equals(Optional.of(SkipReason.EXPANSION));
+        }
+
+        /** The beginning of a long document is kept, too, as reading all of it may fail. */
+        private DocumentText brief(BodyPart.Leaf leaf, Duration allowed, Consumer<String> out) {
+            DocumentText read = text(leaf, allowed, Optional.empty());
+            chars += read.text().length();
+            if (!read.text().isEmpty()) {
+                out.accept(read.text());
+            }
+            return read;
+        }
+
+        void note(Optional<SkipReason> reason) {
+            if (reason.isPresent()) {
+                skipped++;
+                reasons.add(reason.get());
+            }
+            metrics.count(account, email, reason);
+        }
+
+        /**
+         * @param allowed the processor time for all documents
+         * @param parts absent unless the document is long
+         */
+        private DocumentText text(
+                BodyPart.Leaf leaf, Duration allowed, Optional<DocumentText.Parts> parts) {
             Optional<TransferEncoding> encoding = TransferEncoding.of(leaf.fields().encoding());
             if (encoding.isEmpty()) {
                 return DocumentText.skipped(SkipReason.CORRUPT);
@@ -120,36 +215,39 @@ final class AttachmentReader {
             if (leaf.body().length() > SearchLimits.ATTACHMENT_OCTETS.octets()) {
                 return DocumentText.skipped(SkipReason.SIZE);
             }
-            if (count > SearchLimits.ATTACHMENTS_PER_MESSAGE
-                    || charsLeft == 0
-                    || used.compareTo(SearchLimits.ATTACHMENT_TIME_PER_MESSAGE) >= 0) {
+            if (chars >= SearchLimits.ATTACHMENT_CHARS_PER_MESSAGE
+                    || used.compareTo(allowed) >= 0) {
                 return DocumentText.skipped(SkipReason.MESSAGE);
             }
-            DocumentText text = documents.read(document(leaf, encoding.get()));
+            Document document = document(leaf, encoding.get(), parts);
+            DocumentText text = documents.read(document);
+            if (isFirst && text.skipped().filter(SkipReason::isCrash).isPresent()) {
+                retries = 1; // at once, so that no search misses a document for one killed worker
+                text = documents.read(document);
+            }
             if (!text.skipped().equals(Optional.of(SkipReason.OFF))) {
                 hasParsed = true;
             }
             return text;
         }
 
-        private Document document(BodyPart.Leaf leaf, TransferEncoding encoding) {
+        private Document document(
+                BodyPart.Leaf leaf, TransferEncoding encoding, Optional<DocumentText.Parts> parts) {
+            BodyFields fields = leaf.fields();
+            boolean isLong = parts.isPresent();
             return new Document(
-                    sha256 + ":" + leaf.body().offset(),
-                    head(leaf.fields()),
+                    sha256 + ":" + leaf.body().offset() + (isLong ? ":long" : ""),
+                    new DocumentHead(
+                            MessageText.fileName(fields).orElse(""),
+                            fields.type().octets() + "/" + fields.subtype().octets(),
+                            isLong),
                     () ->
                             encoding.decode(
-                                    new PieceStream(
-                                            leaf.body(),
-                                            SearchLimits.ATTACHMENT_PIECE.octets(),
-                                            it -> feed.read(account, email, it))),
-                    SearchLimits.ATTACHMENT_TIME,
-                    time -> used = used.plus(time));
-        }
-
-        private static DocumentHead head(BodyFields fields) {
-            return new DocumentHead(
-                    MessageText.fileName(fields).orElse(""),
-                    fields.type().octets() + "/" + fields.subtype().octets());
+                                    PieceStream.of(
+                                            leaf.body(), it -> feed.read(account, email, it))),
+                    isLong ? SearchLimits.LONG_ATTACHMENT_TIME : SearchLimits.ATTACHMENT_TIME,
+                    time -> used = used.plus(time),
+                    parts.orElse(DocumentText.Parts.NONE));
         }
     }
 }

@@ -43,7 +43,12 @@ public final class CopyCompleter {
             }
         }
         var attachments = new AttachmentReader(feed, account, documents, metrics);
-        var texts = RecentTexts.read(new FeedReader(feed, account, attachments), missing);
+        var contents = new FeedReader(feed, account, attachments);
+        var cut = new CutMail(feed, account, contents);
+        if (index.cutSigns().filter(it -> !cut.among(it).isEmpty()).isPresent()) {
+            return Optional.empty();
+        }
+        var texts = RecentTexts.read(contents, missing);
         if (texts.isTooLong()) {
             return Optional.empty();
         }

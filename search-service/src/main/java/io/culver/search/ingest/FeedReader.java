@@ -1,10 +1,12 @@
 package io.culver.search.ingest;
 
 import io.culver.mime.TextUse;
-import io.culver.mime.text.LongHtml;
+import io.culver.mime.text.HeldTexts;
 import io.culver.mime.text.MailText;
+import io.culver.mime.text.PieceStream;
 import io.culver.mime.text.SparseMessage;
 import io.culver.mime.text.TextExtractor;
+import io.culver.mime.text.TextSink;
 import io.culver.mime.text.TextSpans;
 import io.culver.model.AccountId;
 import io.culver.model.ContentRange;
@@ -14,6 +16,8 @@ import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
 import io.culver.model.Span;
+import io.culver.search.extract.wire.SkipReason;
+import io.culver.search.index.SkippedDocuments;
 import io.culver.search.limits.SearchLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,10 +26,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 
 /**
  * Reads messages from an account's feed, in batches that fit the heap. A damaged message has only
@@ -48,6 +51,18 @@ final class FeedReader {
      * @param batches returns false to stop
      */
     void read(List<EmailId> emails, Predicate<List<StoredMail>> batches) {
+        read(emails, _ -> 0, batches);
+    }
+
+    /**
+     * The same for messages that were read before.
+     *
+     * @param retries see {@link AttachmentReader#read}
+     */
+    void read(
+            List<EmailId> emails,
+            ToIntFunction<EmailId> retries,
+            Predicate<List<StoredMail>> batches) {
         List<StoredMail> damaged = new ArrayList<>();
         Map<EmailId, MessageMeta> known = describe(emails, damaged);
         if (!damaged.isEmpty() && !batches.test(damaged)) {
@@ -60,7 +75,8 @@ final class FeedReader {
                     new Request(
                             entry.getKey(),
                             entry.getValue(),
-                            TextSpans.of(entry.getValue().structure()));
+                            TextSpans.of(entry.getValue().structure()),
+                            retries.applyAsInt(entry.getKey()));
             if (!batch.isEmpty()
                     && octets + request.octets() > SearchLimits.BATCH_OCTETS.octets()) {
                 if (!readBatch(batch, batches)) {
@@ -87,11 +103,25 @@ final class FeedReader {
         if (emails.size() == 1) {
             EmailId email = emails.getFirst();
             damaged.add(
-                    new StoredMail(email, Optional.empty(), List.of(), attachments.damaged(email)));
+                    new StoredMail(
+                            email,
+                            Optional.empty(),
+                            Optional.of(() -> new MailText(email, List.of(), List.of(), List.of())),
+                            0,
+                            attachments.damaged(email)));
         } else {
             emails.forEach(email -> known.putAll(describe(List.of(email), damaged)));
         }
         return known;
+    }
+
+    /** The metas of those of the messages that exist; absent ones are damaged. */
+    Map<EmailId, Optional<MessageMeta>> describe(List<EmailId> emails) {
+        List<StoredMail> damaged = new ArrayList<>();
+        Map<EmailId, Optional<MessageMeta>> all = new HashMap<>();
+        describe(emails, damaged).forEach((email, meta) -> all.put(email, Optional.of(meta)));
+        damaged.forEach(it -> all.put(it.email, Optional.empty()));
+        return all;
     }
 
     private boolean readBatch(List<Request> batch, Predicate<List<StoredMail>> batches) {
@@ -100,7 +130,7 @@ final class FeedReader {
         for (StoredMail mail : read(batch)) {
             Optional<StoredMail> whole = withAttachments(mail);
             whole.ifPresent(ready::add);
-            chars += whole.map(StoredMail::chars).orElse(0);
+            chars += whole.map(it -> it.attached.chars()).orElse(0);
             if (chars > SearchLimits.BATCH_CHARS) {
                 if (!batches.test(List.copyOf(ready))) {
                     return false;
@@ -118,30 +148,58 @@ final class FeedReader {
             return Optional.of(mail); // it is damaged
         }
         try {
-            return mail.meta.map(meta ->
-                    mail.with(longHtml(mail.email, meta), attachments.read(mail.email, meta)));
+            return mail.meta.map(
+                    meta -> mail.with(attachments.read(mail.email, meta, mail.retries)));
         } catch (MailException e) {
             return isDeleted(e)
                     ? Optional.empty()
-                    : Optional.of(mail.with(List.of(), attachments.damaged(mail.email)));
+                    : Optional.of(mail.with(attachments.damaged(mail.email)));
         }
     }
 
-    private List<String> longHtml(EmailId email, MessageMeta meta) {
-        return LongHtml.texts(
-                meta.structure(), it -> feed.read(account, email, it), TextUse.SEARCH);
+    /**
+     * Passes on the body of a {@linkplain StoredMail#isLong long} message, and returns its headers.
+     * Absent if it was deleted meanwhile.
+     */
+    Optional<MailText> stream(StoredMail mail, TextSink body) {
+        MessageMeta meta = mail.meta.orElseThrow();
+        try {
+            MailText headers = extract(mail.email, meta, body);
+            int skipped = attachments.stream(mail.email, meta, mail.attached, body).toNumber();
+            return Optional.of(headers.with(List.of(), skipped));
+        } catch (MailException e) {
+            return isDeleted(e)
+                    ? Optional.empty()
+                    : Optional.of(withHeader(mail.email, meta).text());
+        }
     }
 
-    /**
-     * Those of the messages whose text may exceed a budget. One that cannot be described is among
-     * them.
-     */
-    Set<EmailId> mayExceedBudget(List<EmailId> emails) {
-        List<StoredMail> damaged = new ArrayList<>();
-        Map<EmailId, MessageMeta> known = new HashMap<>(describe(emails, damaged));
-        known.values().removeIf(it -> !TextSpans.mayExceedBudget(it.structure()));
-        return Stream.concat(known.keySet().stream(), damaged.stream().map(StoredMail::email))
-                .collect(Collectors.toSet());
+    private MailText extract(EmailId email, MessageMeta meta, TextSink body) {
+        var message =
+                PieceStream.ofMessage(
+                        TextSpans.of(meta.structure()), it -> feed.read(account, email, it));
+        return TextExtractor.extract(email, meta, message, TextUse.SEARCH, body);
+    }
+
+    /** Whether text is missing because the stored message is damaged. */
+    static boolean isDamaged(MailText text) {
+        return new SkippedDocuments(text.skipped()).reasons().contains(SkipReason.DAMAGED);
+    }
+
+    /** A damaged message, with only the header that its meta keeps. */
+    private StoredMail withHeader(EmailId email, MessageMeta meta) {
+        return new StoredMail(
+                email,
+                Optional.of(meta),
+                decoding(email, meta, SparseMessage.keptHeader(meta)),
+                0,
+                attachments.damaged(email));
+    }
+
+    private static Optional<Supplier<MailText>> decoding(
+            EmailId email, MessageMeta meta, List<SparseMessage.Piece> pieces) {
+        return Optional.of(() ->
+                TextExtractor.extract(email, meta, new SparseMessage(pieces), TextUse.SEARCH));
     }
 
     /** If a message is damaged or was deleted meanwhile, all are read one by one. */
@@ -154,9 +212,7 @@ final class FeedReader {
                 return batch.stream().flatMap(it -> read(List.of(it)).stream()).toList();
             }
             Request only = batch.getFirst();
-            return isDeleted
-                    ? List.of()
-                    : List.of(only.withHeader(attachments.damaged(only.email)));
+            return isDeleted ? List.of() : List.of(withHeader(only.email, only.meta));
         }
     }
 
@@ -176,14 +232,25 @@ final class FeedReader {
     }
 
     private List<StoredMail> readAll(List<Request> batch) {
+        Request first = batch.getFirst();
+        if (first.octets() > SearchLimits.BATCH_OCTETS.octets()) {
+            return List.of(readLarge(first)); // it is the only one of its batch
+        }
         List<ContentRange> ranges =
                 batch.stream().flatMap(request -> request.ranges().stream()).toList();
         Iterator<Octets> read = feed.read(account, ranges).iterator();
         return batch.stream().map(request -> request.with(read)).toList();
     }
 
+    /** Decodes it as it is read: it may have little text, such as HTML with pasted pictures. */
+    private StoredMail readLarge(Request request) {
+        var body = new HeldTexts(SearchLimits.HELD_CHARS);
+        MailText text = extract(request.email, request.meta, body).with(body.texts(), 0);
+        return request.with(body.isFull() ? Optional.empty() : Optional.of(() -> text));
+    }
+
     /** A message to read. */
-    private record Request(EmailId email, MessageMeta meta, List<Span> spans) {
+    private record Request(EmailId email, MessageMeta meta, List<Span> spans, int retries) {
         long octets() {
             return spans.stream().mapToLong(Span::length).sum();
         }
@@ -194,59 +261,41 @@ final class FeedReader {
 
         /** Takes the next octets for each span. */
         StoredMail with(Iterator<Octets> read) {
-            return new StoredMail(
-                    email,
-                    Optional.of(meta),
-                    spans.stream().map(span -> SparseMessage.Piece.of(span, read.next())).toList(),
-                    AttachmentReader.Texts.NONE);
+            List<SparseMessage.Piece> pieces =
+                    spans.stream().map(span -> SparseMessage.Piece.of(span, read.next())).toList();
+            return with(decoding(email, meta, pieces));
         }
 
-        /** Has only the header that the meta keeps. */
-        StoredMail withHeader(AttachmentReader.Texts damaged) {
+        StoredMail with(Optional<Supplier<MailText>> own) {
             return new StoredMail(
-                    email, Optional.of(meta), SparseMessage.keptHeader(meta), damaged);
+                    email, Optional.of(meta), own, retries, AttachmentReader.Texts.NONE);
         }
     }
 
     /**
-     * A message whose text was read but not decoded.
+     * A message that was read.
      *
      * @param meta absent if it is damaged
+     * @param own decodes its text without that of documents; absent if that does not fit the heap
      */
     record StoredMail(
             EmailId email,
             Optional<MessageMeta> meta,
-            List<SparseMessage.Piece> pieces,
-            List<String> longHtml,
+            Optional<Supplier<MailText>> own,
+            int retries,
             AttachmentReader.Texts attached) {
-        StoredMail(
-                EmailId email,
-                Optional<MessageMeta> meta,
-                List<SparseMessage.Piece> pieces,
-                AttachmentReader.Texts attached) {
-            this(email, meta, pieces, List.of(), attached);
+        StoredMail with(AttachmentReader.Texts attached) {
+            return new StoredMail(email, meta, own, retries, attached);
         }
 
-        StoredMail with(List<String> longHtml, AttachmentReader.Texts attached) {
-            return new StoredMail(email, meta, pieces, longHtml, attached);
+        /** Whether its text has to be {@linkplain #stream streamed}. */
+        boolean isLong() {
+            return own.isEmpty() || !attached.unread().isEmpty();
         }
 
-        /** Of the texts that are decoded already. */
-        int chars() {
-            return attached.chars() + longHtml.stream().mapToInt(String::length).sum();
-        }
-
+        /** The text of a message that is not long. */
         MailText text() {
-            int skipped = attached.skipped().toNumber();
-            return meta.map(it ->
-                            TextExtractor.extract(
-                                    email,
-                                    it,
-                                    new SparseMessage(pieces),
-                                    longHtml,
-                                    attached.texts(),
-                                    skipped))
-                    .orElseGet(() -> new MailText(email, List.of(), List.of(), List.of(), skipped));
+            return own.orElseThrow().get().with(attached.texts(), attached.skipped().toNumber());
         }
     }
 }

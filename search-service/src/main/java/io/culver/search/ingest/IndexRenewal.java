@@ -8,6 +8,7 @@ import io.culver.search.index.CancelledException;
 import io.culver.search.index.OpenIndexes;
 import io.culver.search.limits.SearchLimits;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -45,6 +47,8 @@ public final class IndexRenewal implements AutoCloseable {
                     SearchLimits.RENEWED_AT_ONCE,
                     Thread.ofPlatform().daemon().name("renew-", 0).factory());
     private final Map<AccountId, Renewal> renewals = new ConcurrentHashMap<>();
+
+    private final Map<AccountId, CompletableFuture<Boolean>> reviews = new ConcurrentHashMap<>();
 
     /** The renewals that are in their first pass. */
     private final AtomicInteger unpassed = new AtomicInteger();
@@ -90,7 +94,7 @@ public final class IndexRenewal implements AutoCloseable {
      */
     public boolean awaitBriefly(AccountId account, Cancellation caller) {
         Optional<Renewal> renewal = renewal(account);
-        if (renewal.isEmpty()) {
+        if (renewal.isEmpty() || !indexes.isOutdated(account)) {
             return true;
         }
         try {
@@ -99,6 +103,46 @@ public final class IndexRenewal implements AutoCloseable {
         } catch (CancelledException _) {
             return false; // the search reports it
         }
+    }
+
+    /**
+     * Waits until an account's open index has no message that an earlier version has cut, or an
+     * attempt at that has failed. An account without such mail waits for no other one.
+     *
+     * @throws CancelledException if the caller cancels first
+     * @throws MailException from the feed
+     */
+    public void awaitCutMail(AccountId account, Cancellation caller) {
+        if (!indexes.mayMissText(account)) {
+            return;
+        }
+        caller.await(reviews.computeIfAbsent(account, this::review));
+        Optional<Renewal> renewal = renewal(account);
+        while (renewal.isPresent() && !renewal.get().passed.isDone()) {
+            CompletableFuture<Boolean> step = renewal.get().step.get();
+            if (!indexes.mayMissText(account)) {
+                return;
+            }
+            caller.await(CompletableFuture.anyOf(step, renewal.get().passed));
+        }
+    }
+
+    /** Continues if its callers leave. */
+    private CompletableFuture<Boolean> review(AccountId account) {
+        var done = new CompletableFuture<Boolean>();
+        Thread.startVirtualThread(() -> {
+            try {
+                passes.apply(account).review();
+                var _ = start(account);
+                reviews.remove(account); // first, so that a new request gets a new review
+                done.complete(true);
+            } catch (IOException | RuntimeException | Error e) {
+                reviews.remove(account);
+                done.completeExceptionally(
+                        e instanceof IOException failure ? new UncheckedIOException(failure) : e);
+            }
+        });
+        return done;
     }
 
     private Optional<Renewal> renewal(AccountId account) {
@@ -134,6 +178,10 @@ public final class IndexRenewal implements AutoCloseable {
         /** Completes when searches no longer wait. */
         private final CompletableFuture<Boolean> awaited = passed.copy();
 
+        /** Completes when the next step has ended. */
+        private final AtomicReference<CompletableFuture<Boolean>> step =
+                new AtomicReference<>(new CompletableFuture<>());
+
         private final AtomicBoolean isAwaited = new AtomicBoolean();
         private RenewalPass pass;
         private int failures;
@@ -163,6 +211,7 @@ public final class IndexRenewal implements AutoCloseable {
             try {
                 budget.await();
                 if (pass.step(budget)) {
+                    step.getAndSet(new CompletableFuture<>()).complete(true);
                     submit();
                 } else {
                     endPass(pass.isComplete());

@@ -210,16 +210,7 @@ public final class LogFollower implements AutoCloseable {
         lease.trust();
         AccountFeed.AddedContents added = read.get();
         long count = added.emails().getLongCardinality();
-        if (count <= SearchLimits.SHORT_RUN_MESSAGES) {
-            add(added, account, lease);
-        } else {
-            beginLongRun(account);
-            try {
-                add(added, account, lease);
-            } finally {
-                runs.endLong();
-            }
-        }
+        add(added, account, lease);
         listener.followed(account, count);
         return added.upTo();
     }
@@ -236,6 +227,9 @@ public final class LogFollower implements AutoCloseable {
     private void add(AccountFeed.AddedContents added, AccountId account, OpenIndexes.Lease lease) {
         lease.index().setNewest(added.newest());
         try (var pipeline = new IndexPipeline(account, lease)) {
+            if (added.emails().getLongCardinality() > SearchLimits.SHORT_RUN_MESSAGES) {
+                pipeline.becomeLong();
+            }
             addAll(added, pipeline);
             if (added.isEverything()) {
                 pipeline.submit(() -> lease.index().retain(added.emails()));
@@ -295,6 +289,8 @@ public final class LogFollower implements AutoCloseable {
         /** The batch before the last one. */
         private CompletableFuture<?> before = adding;
 
+        private boolean isLong;
+
         IndexPipeline(AccountId account, OpenIndexes.Lease lease) {
             this.account = account;
             this.lease = lease;
@@ -320,8 +316,26 @@ public final class LogFollower implements AutoCloseable {
             }
         }
 
+        /** Waits for the permit of a long run, unless this one has it. */
+        void becomeLong() {
+            if (!isLong) {
+                beginLongRun(account);
+                isLong = true;
+            }
+        }
+
         private boolean submitStored(List<FeedReader.StoredMail> batch) {
-            submit(batch.stream().<Supplier<MailText>>map(mail -> mail::text).toList());
+            List<Supplier<MailText>> held = new ArrayList<>();
+            for (FeedReader.StoredMail mail : batch) {
+                if (mail.isLong()) {
+                    becomeLong();
+                    var writer = new LongMail(indexes, lease.index(), this::submit);
+                    writer.add(contents, mail, _ -> true).ifPresent(_ -> messages.increment());
+                } else {
+                    held.add(mail::text);
+                }
+            }
+            submit(held);
             return true;
         }
 
@@ -363,7 +377,7 @@ public final class LogFollower implements AutoCloseable {
         }
 
         /** Runs a step after all previous ones. */
-        void submit(Step step) {
+        void submit(LongMail.Step step) {
             await();
             adding =
                     threads.submit(() -> {
@@ -384,11 +398,9 @@ public final class LogFollower implements AutoCloseable {
         @Override
         public void close() {
             var _ = adding.handle((_, _) -> true).join();
+            if (isLong) {
+                runs.endLong();
+            }
         }
-    }
-
-    /** A step that changes the index. */
-    private interface Step {
-        void run() throws IOException;
     }
 }

@@ -164,10 +164,10 @@ public final class RecentReader implements AutoCloseable {
             (before.text(email).isPresent() ? kept : missing).add(email);
         }
         var attachments = new AttachmentReader(feed, account, documents, metrics);
-        List<MailText> read =
-                RecentTexts.read(new FeedReader(feed, account, attachments), missing).all();
+        var texts = RecentTexts.read(new FeedReader(feed, account, attachments), missing);
+        List<MailText> read = texts.all();
         RecentMail recent = before.next(added.upTo(), added.newest(), kept, read);
-        if (recent.chars() > SearchLimits.RECENT_CHARS) {
+        if (texts.isTooLong() || recent.chars() > SearchLimits.RECENT_CHARS) {
             return Optional.empty();
         }
         index.setRecent(recent);

@@ -10,6 +10,7 @@ import java.util.List;
 final class RecentTexts {
     private final List<MailText> all = new ArrayList<>();
     private long chars;
+    private boolean hasLong;
 
     private RecentTexts() {}
 
@@ -26,6 +27,10 @@ final class RecentTexts {
 
     private boolean add(List<FeedReader.StoredMail> batch) {
         for (FeedReader.StoredMail mail : batch) {
+            if (mail.isLong()) {
+                hasLong = true;
+                return false;
+            }
             MailText text = mail.text();
             all.add(text);
             chars += text.chars();
@@ -38,6 +43,6 @@ final class RecentTexts {
     }
 
     boolean isTooLong() {
-        return chars > SearchLimits.RECENT_CHARS;
+        return hasLong || chars > SearchLimits.RECENT_CHARS;
     }
 }

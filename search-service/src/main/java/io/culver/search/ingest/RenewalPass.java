@@ -1,17 +1,15 @@
 package io.culver.search.ingest;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.culver.mime.MimeLimits;
 import io.culver.mime.text.MailText;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.search.extract.Document;
 import io.culver.search.extract.DocumentReader;
 import io.culver.search.extract.wire.DocumentText;
 import io.culver.search.extract.wire.SkipReason;
 import io.culver.search.index.AccountIndex;
+import io.culver.search.index.CutSigns;
 import io.culver.search.index.LuceneThreads;
 import io.culver.search.index.OpenIndexes;
 import io.culver.search.index.PreparedMail;
@@ -23,17 +21,18 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
-import java.util.stream.Gatherers;
 import org.roaringbitmap.longlong.LongIterator;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
- * One pass over the outdated messages of an account, in steps. It begins with the newest, which
- * users search for most. Not thread-safe.
+ * One pass over the outdated messages of an account, in steps. It begins with those that were cut,
+ * as searches wait for them, and continues with the newest, which users search for most. Not
+ * thread-safe.
  */
 public final class RenewalPass {
     private final AccountId account;
@@ -45,6 +44,9 @@ public final class RenewalPass {
 
     /** The last email id that the pass has visited. */
     private long reached = Long.MAX_VALUE;
+
+    /** The messages that were cut, and that the pass has visited. */
+    private final Set<Long> visitedCut = new HashSet<>();
 
     private long renewed;
     private boolean isComplete = true;
@@ -99,11 +101,30 @@ public final class RenewalPass {
         }
     }
 
+    /** Finds out which messages were cut, unless that is known. Any thread may call this. */
+    void review() throws IOException {
+        try (OpenIndexes.Lease lease = indexes.tryBorrow(account).orElse(null)) {
+            if (lease != null && lease.isTrusted()) {
+                review(lease.index());
+                run(lease.index()::outdated); // ends the review if it has chosen nothing
+            }
+        }
+    }
+
+    private void review(AccountIndex index) {
+        var cut = new CutMail(feed, account, contents);
+        index.review().chooseCut(() -> cut.among(run(() -> index.read(CutSigns::in))));
+    }
+
     private boolean step(OpenIndexes.Lease lease, RenewalBudget budget) {
         AccountIndex index = lease.index();
+        review(index);
         Roaring64NavigableMap outdated = run(index::outdated);
-        if (index.review().lacksLarge() && isComplete && addLarge(index.review())) {
-            outdated = run(index::outdated);
+        List<EmailId> cut = nextCut(outdated, index.review());
+        if (!cut.isEmpty()) {
+            renew(cut, index, budget);
+            run(index::outdated); // lets the searches go on that have waited for these
+            return true;
         }
         List<EmailId> next = next(outdated.getReverseLongIterator());
         for (int from = 0; from < next.size() && !lease.isDiscarded(); ) {
@@ -118,33 +139,25 @@ public final class RenewalPass {
         return !next.isEmpty();
     }
 
-    /**
-     * Returns false if the mailbox node cannot name them yet. The other messages need not wait for
-     * that.
-     */
-    private boolean addLarge(Review review) {
-        try {
-            List<EmailId> chosen = new ArrayList<>();
-            feed.keptLarger(account, MimeLimits.WITHIN_BUDGET_OCTETS).stream()
-                    .mapToObj(EmailId::new)
-                    .gather(Gatherers.windowFixed(SearchLimits.BATCH_MESSAGES))
-                    .forEach(it -> chosen.addAll(contents.mayExceedBudget(it)));
-            review.addLarge(chosen);
-            return true;
-        } catch (MailException failure) {
-            if (failure.error() == MailError.NO_SUCH_ACCOUNT) {
-                throw failure;
-            }
-            isComplete = false;
-            return false;
-        }
+    private List<EmailId> nextCut(Roaring64NavigableMap outdated, Review review) {
+        List<EmailId> next =
+                outdated.stream()
+                        .filter(it ->
+                                review.mayMissText()
+                                        && review.isCut(it)
+                                        && !visitedCut.contains(it))
+                        .limit(SearchLimits.RENEWAL_STEP_CUT)
+                        .mapToObj(EmailId::new)
+                        .toList();
+        next.forEach(it -> visitedCut.add(it.value()));
+        return next;
     }
 
     private List<EmailId> next(LongIterator descending) {
         List<EmailId> next = new ArrayList<>();
         while (descending.hasNext() && next.size() < SearchLimits.RENEWAL_STEP) {
             long email = descending.next();
-            if (email < reached) {
+            if (email < reached && !visitedCut.contains(email)) {
                 next.add(new EmailId(email));
             }
         }
@@ -153,35 +166,80 @@ public final class RenewalPass {
 
     private void renew(List<EmailId> emails, AccountIndex index, RenewalBudget budget) {
         Set<EmailId> deleted = new HashSet<>(emails);
+        var entries = new Entries(index, run(index::skipped));
         contents.read(
                 emails,
+                entries::retries,
                 batch -> {
-                    batch.forEach(mail -> deleted.remove(mail.email()));
-                    batch.forEach(mail ->
-                            budget.count(mail.meta().map(it -> it.size().octets()).orElse(0L)));
-                    int whole = run(() -> replace(batch, index));
-                    renewed += whole;
-                    isComplete &= whole == batch.size();
+                    for (FeedReader.StoredMail mail : batch) {
+                        deleted.remove(mail.email());
+                        budget.count(mail.meta().map(it -> it.size().octets()).orElse(0L));
+                    }
+                    replace(batch, entries);
                     return true;
                 });
-        run(() -> {
-            index.delete(deleted);
-            return true;
-        });
+        change(() -> index.delete(deleted));
     }
 
-    /** A message that cannot be read completely keeps its entry, which may have more text. */
-    private static int replace(List<FeedReader.StoredMail> batch, AccountIndex index)
-            throws IOException {
-        List<PreparedMail> whole = new ArrayList<>();
+    private void replace(List<FeedReader.StoredMail> batch, Entries entries) {
+        List<MailText> replaced = new ArrayList<>(run(() -> replaceHeld(batch, entries)));
+        var writer = new LongMail(indexes, entries.index, this::change);
         for (FeedReader.StoredMail mail : batch) {
-            MailText text = mail.text();
-            if (!SkippedDocuments.isPassing(text.skipped())) {
-                whole.add(PreparedMail.of(text));
+            if (mail.isLong()) {
+                writer.add(contents, mail, entries::isBetter).ifPresent(replaced::add);
             }
         }
-        index.add(whole);
-        return whole.size();
+        renewed += replaced.size();
+        isComplete &=
+                replaced.size() == batch.size()
+                        && replaced.stream()
+                                .noneMatch(it -> SkippedDocuments.isPassing(it.skipped()));
+    }
+
+    private static List<MailText> replaceHeld(List<FeedReader.StoredMail> batch, Entries entries)
+            throws IOException {
+        List<MailText> better =
+                batch.stream()
+                        .filter(it -> !it.isLong())
+                        .map(FeedReader.StoredMail::text)
+                        .filter(entries::isBetter)
+                        .toList();
+        entries.index.add(better.stream().map(PreparedMail::of).toList());
+        return better;
+    }
+
+    /** What the index has of the messages before they are read again. */
+    private record Entries(AccountIndex index, Map<EmailId, SkippedDocuments> skipped) {
+        int retries(EmailId email) {
+            SkippedDocuments before = skipped.getOrDefault(email, SkippedDocuments.NONE);
+            return before.reasons().stream().anyMatch(SkipReason::isCrash)
+                    ? Math.min(before.retries() + 1, SearchLimits.CRASH_RETRIES)
+                    : 0;
+        }
+
+        /**
+         * A message that cannot be read completely keeps its entry, which may have more text. But a
+         * crash has to be counted; and searches must not wait for a cut message until it is
+         * repaired, nor for workers that never ran.
+         */
+        boolean isBetter(MailText text) {
+            Set<SkipReason> now = new SkippedDocuments(text.skipped()).reasons();
+            Set<SkipReason> before =
+                    skipped.getOrDefault(text.email(), SkippedDocuments.NONE).reasons();
+            boolean isAwaited =
+                    index.review().mayMissText() && index.review().isCut(text.email().value());
+            if (now.contains(SkipReason.START)) {
+                return isAwaited && before.contains(SkipReason.START);
+            }
+            return isAwaited || !now.contains(SkipReason.DAMAGED);
+        }
+    }
+
+    private void change(LongMail.Step step) {
+        run(() -> {
+            step.run();
+            return true;
+        });
     }
 
     /** Tries only once in a pass to start a worker: each failure takes time and logs a warning. */

@@ -90,13 +90,22 @@ public final class SearchLimits {
     public static final DataSize BATCH_OCTETS = DataSize.ofMebibytes(1);
 
     /**
-     * Terms of one message's body that are indexed: those of over a million characters of prose.
-     * Searches read a body that has more.
+     * Terms of one Lucene document: those of over a million characters of prose. A body that has
+     * more is indexed in pieces.
      */
     public static final int MESSAGE_TERMS = 1 << 19;
 
     /** Different ones among these terms: about as many as a thick novel has. */
     public static final int MESSAGE_DIFFERENT_TERMS = 50_000;
+
+    /** Characters of a message's own text that are held on the heap. More are indexed in pieces. */
+    public static final int HELD_CHARS = 1 << 20;
+
+    /** Characters of a piece. Each makes at most one term, so that all fit into one document. */
+    public static final int PIECE_CHARS = 48 << 10;
+
+    /** Characters that a piece repeats of the one before. Only longer phrases need both. */
+    public static final int PIECE_OVERLAP = 512;
 
     /** Characters of attachments after which a batch is indexed early. */
     public static final int BATCH_CHARS = 1 << 22;
@@ -154,6 +163,9 @@ public final class SearchLimits {
     /** Messages of an account after which the next account has its turn. */
     public static final int RENEWAL_STEP = 1_000;
 
+    /** The same for messages that were cut: searches wait for them, and each has megabytes. */
+    public static final int RENEWAL_STEP_CUT = 5;
+
     /** How long searches wait for a renewal, in all: enough for a few thousand messages. */
     public static final Duration RENEWAL_WAIT = Duration.ofSeconds(5);
 
@@ -193,14 +205,20 @@ public final class SearchLimits {
     /** Encoded octets of one document: the largest message that can be uploaded. */
     public static final DataSize ATTACHMENT_OCTETS = DataSize.ofMebibytes(50);
 
-    /** Characters of one document's text: as many as of a message's own text. */
+    /** Characters of a worker's response. A document with more is read again, and sent in parts. */
     public static final int ATTACHMENT_CHARS = 1 << 20;
 
-    /** Characters of all documents of a message, which bounds a message's share of the index. */
-    public static final int ATTACHMENT_CHARS_PER_MESSAGE = 1 << 21;
+    /** Characters of documents that are held on the heap. Further ones are indexed in pieces. */
+    public static final int ATTACHMENT_CHARS_HELD = 1 << 20;
+
+    /** Characters of all documents of a message: about 30,000 pages, or a million rows. */
+    public static final int ATTACHMENT_CHARS_PER_MESSAGE = 64 << 20;
 
     /** Documents of a message that are read. */
-    public static final int ATTACHMENTS_PER_MESSAGE = 100;
+    public static final int ATTACHMENTS_PER_MESSAGE = 1_000;
+
+    /** How often a document is read again after its worker has crashed. */
+    public static final int CRASH_RETRIES = 3;
 
     /** The processor time for reading a document: a hundred times what most take. */
     public static final Duration ATTACHMENT_TIME = Duration.ofSeconds(10);
@@ -208,11 +226,14 @@ public final class SearchLimits {
     /** The processor time after which no further document of a message is read. */
     public static final Duration ATTACHMENT_TIME_PER_MESSAGE = Duration.ofSeconds(20);
 
-    /** Octets of an attachment that are requested at a time. */
-    public static final DataSize ATTACHMENT_PIECE = DataSize.ofMebibytes(1);
+    /** The processor time for the documents of a message once they have proved long. */
+    public static final Duration LONG_ATTACHMENT_TIME = Duration.ofMinutes(2);
 
-    /** Documents within one document, such as the entries of an archive. */
+    /** Documents within one document, such as the entries of an archive. With more, it is long. */
     public static final int EMBEDDED_DOCUMENTS = 1_000;
+
+    /** The same within a long document. */
+    public static final int LONG_EMBEDDED_DOCUMENTS = 100_000;
 
     /** The depth of documents within documents; an archive of a mail with an archive has three. */
     public static final int EMBEDDED_DEPTH = 8;

@@ -36,8 +36,6 @@ final class BodyQuery extends Query {
 
     private static final String ANY = "";
 
-    private static final Term UNLISTED = new Term(IndexFields.UNLISTED, IndexFields.BODY);
-
     private final String text;
     private final QueryTimeout timeout;
     private final List<QueryToken> tokens;
@@ -125,19 +123,22 @@ final class BodyQuery extends Query {
 
     @Override
     public Query rewrite(IndexSearcher searcher) throws IOException {
-        Query listed = byTerms(searcher);
-        if (searcher.getIndexReader().docFreq(UNLISTED) == 0) {
-            return listed;
+        IndexReader index = searcher.getIndexReader();
+        if (text.length() <= SearchLimits.PIECE_OVERLAP
+                || index.docFreq(IndexFields.ANY_PIECE) == 0) {
+            return byTerms(searcher);
         }
-        var byTerms = new BooleanQuery.Builder().add(listed, Occur.FILTER);
-        byTerms.add(new TermQuery(UNLISTED), Occur.MUST_NOT);
-        var unlisted = new BooleanQuery.Builder();
-        unlisted.add(new TermQuery(UNLISTED), Occur.FILTER);
-        unlisted.add(
-                new BodyScan(new OctetSearch(new BytesRef(text)), true, timeout), Occur.FILTER);
+        int end = SearchLimits.PIECE_OVERLAP;
+        String beginning =
+                text.substring(0, Character.isLowSurrogate(text.charAt(end)) ? end - 1 : end);
+        var spanning =
+                new BooleanQuery.Builder()
+                        .add(new TermQuery(IndexFields.ANY_PIECE), Occur.FILTER)
+                        .add(new BodyQuery(beginning, timeout), Occur.FILTER)
+                        .add(new SpanningScan(index, new BytesRef(text), timeout), Occur.FILTER);
         return new BooleanQuery.Builder()
-                .add(byTerms.build(), Occur.SHOULD)
-                .add(unlisted.build(), Occur.SHOULD)
+                .add(byTerms(searcher), Occur.SHOULD)
+                .add(spanning.build(), Occur.SHOULD)
                 .build();
     }
 
@@ -154,7 +155,7 @@ final class BodyQuery extends Query {
         if (isDecidedByTerms()) {
             return query.build();
         }
-        query.add(new BodyScan(new OctetSearch(new BytesRef(text)), false, timeout), Occur.FILTER);
+        query.add(new BodyScan(new OctetSearch(new BytesRef(text)), timeout), Occur.FILTER);
         return decidedByPair().map(decided -> either(decided, query)).orElseGet(query::build);
     }
 

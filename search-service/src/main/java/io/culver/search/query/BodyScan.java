@@ -5,8 +5,11 @@ import java.io.IOException;
 import java.util.Optional;
 import org.apache.lucene.codecs.StoredFieldsReader;
 import org.apache.lucene.index.CodecReader;
+import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.FieldInfo;
 import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.NumericDocValues;
+import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.index.QueryTimeout;
 import org.apache.lucene.index.StoredFieldVisitor;
 import org.apache.lucene.search.DocIdSetIterator;
@@ -15,32 +18,60 @@ import org.apache.lucene.search.DocIdSetIterator;
 final class BodyScan extends ScanQuery {
     private final OctetSearch needle;
 
-    private final boolean areLarge;
-
-    /**
-     * @param areLarge whether each of the bodies fills a chunk of the stored fields
-     */
-    BodyScan(OctetSearch needle, boolean areLarge, QueryTimeout timeout) {
+    BodyScan(OctetSearch needle, QueryTimeout timeout) {
         super(timeout);
-        this.areLarge = areLarge;
         this.needle = needle;
     }
 
     @Override
     Optional<Documents> documents(LeafReaderContext segment) throws IOException {
         // The reader for merges keeps the chunk that it decompressed last, which neighbours share.
-        // For a large one it allocates ten times the size.
+        // For a large one, such as that of a piece, it allocates ten times the size.
         StoredFieldsReader shared = ((CodecReader) segment.reader()).getFieldsReader();
-        StoredFieldsReader fields = areLarge ? shared.clone() : shared.getMergeInstance();
+        StoredFieldsReader fields = shared.getMergeInstance();
         DocIdSetIterator all = DocIdSetIterator.all(segment.reader().maxDoc());
-        return Optional.of(
-                new Documents(
-                        all,
-                        () -> {
-                            var search = new BodySearch();
-                            fields.document(all.docID(), search);
-                            return search.isFound;
-                        }));
+        PostingsEnum pieces = segment.reader().postings(IndexFields.ANY_PIECE, PostingsEnum.NONE);
+        if (pieces == null) {
+            return Optional.of(new Documents(all, () -> isIn(fields, all.docID())));
+        }
+        var ofPieces = new PieceSearch(segment, shared.clone());
+        Test test =
+                () -> {
+                    int at = all.docID();
+                    boolean isPiece =
+                            (pieces.docID() < at ? pieces.advance(at) : pieces.docID()) == at;
+                    return isPiece ? ofPieces.matches(at) : isIn(fields, at);
+                };
+        return Optional.of(new Documents(all, test));
+    }
+
+    private boolean isIn(StoredFieldsReader fields, int document) throws IOException {
+        var search = new BodySearch();
+        fields.document(document, search);
+        return search.isFound;
+    }
+
+    /**
+     * Reads no further pieces of a message that has matched: they follow each other, and have the
+     * same id.
+     */
+    private final class PieceSearch {
+        private final NumericDocValues ids;
+        private final StoredFieldsReader fields;
+        private long matched;
+
+        PieceSearch(LeafReaderContext segment, StoredFieldsReader fields) throws IOException {
+            this.ids = DocValues.getNumeric(segment.reader(), IndexFields.EMAIL_ID);
+            this.fields = fields;
+        }
+
+        boolean matches(int piece) throws IOException {
+            long email = ids.advanceExact(piece) ? ids.longValue() : 0;
+            if (email != matched && isIn(fields, piece)) {
+                matched = email;
+            }
+            return email == matched;
+        }
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.apache.lucene.search.Query;
@@ -37,17 +38,22 @@ public final class FindMessages {
     private final RecentReader recent;
     private final LogFollower follower;
     private final BiPredicate<AccountId, Cancellation> renewal;
+    private final BiConsumer<AccountId, Cancellation> mending;
 
     /**
      * @param renewal has the outdated messages of an open index renewed, may wait for that, and
      *     says whether it is done
+     * @param mending waits until an open index has the text that an earlier version has cut, or an
+     *     attempt has failed
      */
     public FindMessages(
             OpenIndexes indexes,
             LuceneThreads threads,
             RecentReader recent,
             LogFollower follower,
-            BiPredicate<AccountId, Cancellation> renewal) {
+            BiPredicate<AccountId, Cancellation> renewal,
+            BiConsumer<AccountId, Cancellation> mending) {
+        this.mending = mending;
         this.renewal = renewal;
         this.indexes = indexes;
         this.threads = threads;
@@ -91,6 +97,9 @@ public final class FindMessages {
                 if (needIndex(all) || !recent.awaitRead(minSeq, account, indexWait)) {
                     follower.awaitIndexed(minSeq, account, indexWait);
                 }
+                if (needBodies(all)) {
+                    mending.accept(account, indexWait);
+                }
             } catch (CancelledException _) {
                 if (caller.shouldExit() && needIndex(all)) {
                     throw SearchLimits.Exceeded.QUERY_TIME.refusal();
@@ -124,10 +133,22 @@ public final class FindMessages {
         return queries.stream().anyMatch(it -> it.criterion instanceof SearchCriteria.Fuzzy);
     }
 
+    private static boolean needBodies(List<TextQuery> queries) {
+        return queries.stream()
+                .map(it ->
+                        it.criterion instanceof SearchCriteria.Fuzzy(var wanted, _)
+                                ? wanted
+                                : it.criterion)
+                .anyMatch(it -> !(it instanceof SearchCriteria.Header));
+    }
+
     /** Searches once more if the index proves outdated only when the search opens it. */
     private Optional<Found> searchRenewed(
             AccountId account, List<TextQuery> queries, ModSeq minSeq, Cancellation caller) {
         boolean wasOpen = indexes.isOpen(account);
+        if (needBodies(queries) && indexes.mayMissText(account)) {
+            return Optional.empty();
+        }
         var _ = renewal.test(account, caller);
         Optional<Found> found = search(account, queries, minSeq, caller);
         if (wasOpen || found.isEmpty() || !indexes.isOutdated(account)) {
@@ -161,7 +182,8 @@ public final class FindMessages {
 
     /**
      * Answers the first queries, as many as one turn allows. Absent if the index is missing,
-     * behind, being rebuilt or damaged, or was not compared with the log since the start.
+     * behind, being rebuilt or damaged, lacks the end of a text, or was not compared with the log
+     * since the start.
      */
     private Optional<Found> searchNow(
             AccountId account, List<TextQuery> queries, ModSeq minSeq, Cancellation caller)
@@ -176,7 +198,8 @@ public final class FindMessages {
             ModSeq indexed = lease.index().indexedSeq();
             ModSeq seq =
                     newest.upTo().isAfter(indexed) && !needIndex(queries) ? newest.upTo() : indexed;
-            if (minSeq.isAfter(seq) || !lease.isTrusted()) {
+            boolean missesText = needBodies(queries) && lease.index().review().mayMissText();
+            if (minSeq.isAfter(seq) || !lease.isTrusted() || missesText) {
                 return Optional.empty();
             }
             try {

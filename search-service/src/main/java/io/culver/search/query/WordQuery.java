@@ -1,6 +1,7 @@
 package io.culver.search.query;
 
 import io.culver.search.index.CancelledException;
+import io.culver.search.index.WholeMessages;
 import io.culver.search.language.WordForms;
 import io.culver.search.limits.SearchLimits;
 import java.io.IOException;
@@ -75,7 +76,7 @@ final class WordQuery extends Query {
                 anyField.add(new BoostQuery(query, field.getValue()));
             }
         }
-        return new DisjunctionMaxQuery(anyField, OTHER_FIELDS_WEIGHT);
+        return WholeMessages.of(new DisjunctionMaxQuery(anyField, OTHER_FIELDS_WEIGHT), searcher);
     }
 
     private Query in(String field, WordVariants variants, Terms dictionary) throws IOException {

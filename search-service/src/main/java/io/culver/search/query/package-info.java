@@ -41,7 +41,9 @@
  * words are short, too: such a pair is a term of its own ({@link
  * io.culver.search.index.PairTerms}).
  *
- * <p>A body with too many terms has only the first of them in the index, and is always read.
+ * <p>A long body is several documents with the message's email id, its <i>pieces</i>. They overlap,
+ * so one of them has a usual phrase whole; {@link io.culver.search.query.SpanningScan} finds longer
+ * ones.
  *
  * <p>Each header line is one term, {@code subject: the quick fox}; {@link
  * io.culver.search.query.TermScan} reads the terms that begin with the searched field's name, and

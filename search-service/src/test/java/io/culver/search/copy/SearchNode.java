@@ -47,7 +47,8 @@ final class SearchNode implements AutoCloseable {
                 new LogFollower(
                         feed, indexes, threads, DocumentReader.NONE, metrics, scheduler::indexed);
         recent = new RecentReader(feed, indexes, follower, DocumentReader.NONE, metrics);
-        messages = new FindMessages(indexes, threads, recent, follower, (_, _) -> true);
+        messages =
+                new FindMessages(indexes, threads, recent, follower, (_, _) -> true, (_, _) -> {});
     }
 
     /** Indexes all mail first, so that copies contain it. */

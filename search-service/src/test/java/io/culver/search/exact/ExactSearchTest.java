@@ -64,7 +64,8 @@ class ExactSearchTest {
         follower =
                 new LogFollower(feed, indexes, threads, DocumentReader.NONE, metrics, (_, _) -> {});
         reader = new RecentReader(feed, indexes, follower, DocumentReader.NONE, metrics);
-        messages = new FindMessages(indexes, threads, reader, follower, (_, _) -> true);
+        messages =
+                new FindMessages(indexes, threads, reader, follower, (_, _) -> true, (_, _) -> {});
     }
 
     @AfterEach

@@ -146,8 +146,38 @@ class HostileDocumentsTest {
                                         // Written backwards, because Repeated reads it from the
                                         // end.
                                         new Repeated(">rt/<>dt/<llec>dt<>rt<", 200 << 20)));
-        assertEquals(Optional.empty(), text.skipped());
+        assertEquals(Optional.of(SkipReason.EXPANSION), text.skipped());
         assertEquals(SearchLimits.ATTACHMENT_CHARS, text.text().length());
+    }
+
+    @Test
+    void readsALongDocumentToItsEndHoweverWellItCompresses() throws IOException {
+        String rows = "the same row\n".repeat(300_000) + "Zimmer-\nmann";
+        byte[] archive = SampleDocuments.zip("in.txt", SampleDocuments.octets(rows));
+        assertEquals(Optional.of(SkipReason.EXPANSION), workers.read("a.zip", archive).skipped());
+
+        var running = new StringBuilder();
+        var others = new StringBuilder();
+        DocumentText last =
+                workers.readLong(
+                        "a.zip",
+                        archive,
+                        (part, isRunning) -> {
+                            (isRunning ? running : others).append(part);
+                            return true;
+                        });
+        assertEquals(Optional.empty(), last.skipped());
+        assertTrue(running.toString().contains(rows));
+        assertTrue(others.toString().contains("Zimmermann"));
+    }
+
+    @Test
+    void stopsAnEndlessTextWhenItsReaderHasEnough() throws IOException {
+        byte[] archive =
+                SampleDocuments.zip("in.txt", SampleDocuments.octets("row\n".repeat(1 << 20)));
+        assertEquals(
+                DocumentText.skipped(SkipReason.MESSAGE),
+                workers.readLong("a.zip", archive, (_, _) -> false));
     }
 
     @Test

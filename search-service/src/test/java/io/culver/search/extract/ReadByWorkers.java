@@ -33,8 +33,22 @@ final class ReadByWorkers implements AutoCloseable {
     }
 
     DocumentText read(String key, String name, Supplier<InputStream> octets, Duration time) {
-        var head = new DocumentHead(name, "application/octet-stream");
-        return workers.read(new Document(key, head, octets, time, used::set));
+        var head = new DocumentHead(name, "application/octet-stream", false);
+        return workers.read(
+                new Document(key, head, octets, time, used::set, DocumentText.Parts.NONE));
+    }
+
+    /** Reads a document that has proved long. */
+    DocumentText readLong(String name, byte[] octets, DocumentText.Parts parts) {
+        var head = new DocumentHead(name, "application/octet-stream", true);
+        return workers.read(
+                new Document(
+                        UUID.randomUUID().toString(),
+                        head,
+                        () -> new ByteArrayInputStream(octets),
+                        LONG,
+                        used::set,
+                        parts));
     }
 
     /** The processor time that the last document took. */

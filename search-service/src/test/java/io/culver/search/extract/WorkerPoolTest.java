@@ -116,7 +116,11 @@ class WorkerPoolTest {
     }
 
     @Test
-    void doesNotRetryADocumentThatKilledItsWorker() {
+    void retriesADocumentThatCrashedItsWorkerThreeTimes() {
+        for (int i = 0; i < 3; i++) {
+            assertEquals(DocumentText.skipped(SkipReason.CRASH), read("same key", "die"));
+        }
+        assertEquals(text("read"), read("same key", "read"));
         assertEquals(DocumentText.skipped(SkipReason.CRASH), read("same key", "die"));
         assertEquals(DocumentText.skipped(SkipReason.CRASH), read("same key", "would be read"));
         assertEquals(text("read"), read("other key", "read"));

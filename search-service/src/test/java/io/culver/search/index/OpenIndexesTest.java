@@ -261,7 +261,7 @@ class OpenIndexesTest {
             }
             writer.setLiveCommitData(
                     CommitStamp.empty(account)
-                            .at(SEQ, Optional.empty(), ModSeq.ZERO, false)
+                            .at(false, SEQ, Optional.empty(), ModSeq.ZERO, false)
                             .toUserData());
             writer.commit();
         }

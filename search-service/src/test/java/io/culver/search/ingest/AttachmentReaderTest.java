@@ -2,6 +2,7 @@ package io.culver.search.ingest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
@@ -12,6 +13,7 @@ import io.culver.search.extract.Document;
 import io.culver.search.extract.DocumentReader;
 import io.culver.search.extract.wire.DocumentText;
 import io.culver.search.extract.wire.SkipReason;
+import io.culver.search.index.PieceCutter;
 import io.culver.search.index.SkippedDocuments;
 import io.culver.search.limits.SearchLimits;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -127,7 +130,7 @@ class AttachmentReaderTest {
         }
         var texts = read(mail.octets(), document -> text(document.head().name()));
         assertEquals(SearchLimits.ATTACHMENTS_PER_MESSAGE, texts.texts().size());
-        assertEquals("99.pdf", texts.texts().getLast());
+        assertEquals("999.pdf", texts.texts().getLast());
         assertEquals(2, texts.skipped().count());
         assertEquals(2, skipped(SkipReason.MESSAGE));
     }
@@ -139,9 +142,27 @@ class AttachmentReaderTest {
             mail.attach("application/pdf", i + ".pdf", new byte[] {1});
         }
         String most = "x".repeat(SearchLimits.ATTACHMENT_CHARS);
-        var texts = read(mail.octets(), _ -> text(most));
-        assertEquals(SearchLimits.ATTACHMENT_CHARS_PER_MESSAGE, texts.chars());
-        assertEquals(2, texts.skipped().count());
+        DocumentReader endless =
+                document -> {
+                    while (document.parts().take(most, true)) {
+                        assertTrue(document.head().isLong());
+                    }
+                    return document.head().isLong()
+                            ? DocumentText.skipped(SkipReason.MESSAGE)
+                            : new DocumentText(most, Optional.of(SkipReason.EXPANSION));
+                };
+        var held = read(mail.octets(), endless);
+        assertEquals(SearchLimits.ATTACHMENT_CHARS_HELD, held.chars());
+
+        var chars = new AtomicLong();
+        var pieces =
+                new PieceCutter(
+                        it -> chars.addAndGet(it.texts().getFirst().length() - it.repeated()));
+        SkippedDocuments skipped =
+                new AttachmentReader(feed, ANNE, endless, new AttachmentMetrics(meters))
+                        .stream(FIRST, MemoryFeed.meta(mail.octets()), held, pieces);
+        assertEquals(SearchLimits.ATTACHMENT_CHARS_PER_MESSAGE, chars.get());
+        assertEquals(new SkippedDocuments(4, Set.of(SkipReason.MESSAGE)), skipped);
     }
 
     @Test
@@ -162,10 +183,10 @@ class AttachmentReaderTest {
     @Test
     void keepsTheTextBeforeAFault() {
         var mail = new MailWithAttachments("s", "t").attach("application/zip", "a", new byte[1]);
-        var cut = new DocumentText("begin", Optional.of(SkipReason.EXPANSION));
+        var cut = new DocumentText("begin", Optional.of(SkipReason.CORRUPT));
         var texts = read(mail.octets(), _ -> cut);
-        assertEquals(oneSkipped(SkipReason.EXPANSION, "begin"), texts);
-        assertEquals(1, skipped(SkipReason.EXPANSION));
+        assertEquals(oneSkipped(SkipReason.CORRUPT, "begin"), texts);
+        assertEquals(1, skipped(SkipReason.CORRUPT));
         assertEquals(1, meters.counter("search_attachments_total").count());
     }
 
@@ -203,7 +224,7 @@ class AttachmentReaderTest {
         feed.append(ANNE, mail);
         MessageMeta meta = MemoryFeed.meta(mail);
         return new AttachmentReader(feed, ANNE, reader, new AttachmentMetrics(meters))
-                .read(FIRST, meta);
+                .read(FIRST, meta, 0);
     }
 
     /** The expected result: these texts and one skipped document. */

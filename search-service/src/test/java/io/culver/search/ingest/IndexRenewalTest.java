@@ -39,14 +39,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -56,6 +51,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /** Indexes catch up by themselves with a better decoder, and with faults that have passed. */
 class IndexRenewalTest {
@@ -101,7 +97,14 @@ class IndexRenewalTest {
                             var _ = renewal.start(account);
                         });
         recent = new RecentReader(feed, indexes, follower, this::read, metrics);
-        messages = new FindMessages(indexes, threads, recent, follower, renewal::awaitBriefly);
+        messages =
+                new FindMessages(
+                        indexes,
+                        threads,
+                        recent,
+                        follower,
+                        renewal::awaitBriefly,
+                        renewal::awaitCutMail);
     }
 
     private void stop() {
@@ -151,7 +154,9 @@ class IndexRenewalTest {
     void searchesFindWhatTheyFoundBeforeWhileTheRenewalRuns() throws IOException {
         indexAsEarlier(2);
         feed.setStuckAfter(0);
-        messages = new FindMessages(indexes, threads, recent, follower, (_, _) -> true);
+        messages =
+                new FindMessages(
+                        indexes, threads, recent, follower, (_, _) -> true, renewal::awaitCutMail);
         follower.start(ANNE).join();
         eventually(feed::isStuck);
 
@@ -164,12 +169,14 @@ class IndexRenewalTest {
             throws IOException {
         String picture = "<img src=data:," + "A".repeat(5 << 20) + ">";
         indexAs06("harbour", "café “naïve” Straße", "τιμολόγιο", "請求 書", "فات\u0640ورة");
-        seq = feed.append(ANNE, "Content-Type: text/html\r\n\r\n" + picture + "jammed");
+        String html = "Content-Type: text/html\r\n\r\n" + picture + "jammed";
+        seq = feed.append(ANNE, html);
         seq = feed.append(ANNE, "Content-Type: image/png\r\n\r\n" + picture);
         indexAs06(Map.of(6, "", 7, ""));
-
-        feed.setStuckAfter(0);
-        messages = new FindMessages(indexes, threads, recent, follower, (_, _) -> true);
+        feed.setStuckAfter(html.length()); // after the message that searches wait for
+        messages =
+                new FindMessages(
+                        indexes, threads, recent, follower, (_, _) -> true, renewal::awaitCutMail);
         follower.start(ANNE).join();
         eventually(feed::isStuck);
         assertEquals(
@@ -207,8 +214,7 @@ class IndexRenewalTest {
         indexAs06("harbour");
         try (OpenIndexes.Lease old = indexes.borrow(ANNE)) {
             assertTrue(old.index().review().mayChoose(1));
-            old.index().outdated();
-            old.index().review().addLarge(List.of(new EmailId(2)));
+            old.index().review().chooseCut(() -> Roaring64NavigableMap.bitmapOf(2));
             assertFalse(old.index().review().mayChoose(1));
             assertTrue(old.index().review().mayChoose(2));
         }
@@ -358,20 +364,5 @@ class IndexRenewalTest {
         var caller = new Cancellation();
         FindMessages.Found found = messages.find(ANNE, List.of(criteria), seq, caller, caller);
         return Arrays.stream(found.emails().getFirst().toArray()).boxed().toList();
-    }
-
-    /** Keeps its tasks until the test runs them. */
-    private static final class ManualTimer extends ScheduledThreadPoolExecutor {
-        private final Queue<Runnable> due = new ConcurrentLinkedQueue<>();
-
-        ManualTimer() {
-            super(1);
-        }
-
-        @Override
-        public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-            due.add(task);
-            return super.schedule(() -> {}, delay, unit);
-        }
     }
 }

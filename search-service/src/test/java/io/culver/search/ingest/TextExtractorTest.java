@@ -3,7 +3,6 @@ package io.culver.search.ingest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.mime.MimeLimits;
 import io.culver.mime.text.MailText;
 import io.culver.mime.text.TextSpans;
 import io.culver.model.EmailId;
@@ -137,10 +136,9 @@ class TextExtractorTest {
     }
 
     @Test
-    void cutsTextAtItsLimit() {
+    void readsTextToItsEnd() {
         MailText mail = extract("Subject: s\r\n\r\n" + "word ".repeat(1 << 20));
-        assertEquals(
-                MimeLimits.SEARCHED_CHARS_MAX, mail.body().stream().mapToInt(String::length).sum());
+        assertEquals(5 << 20, mail.body().stream().mapToInt(String::length).sum());
     }
 
     @Test

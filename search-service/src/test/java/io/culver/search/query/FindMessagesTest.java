@@ -51,7 +51,8 @@ class FindMessagesTest {
         follower =
                 new LogFollower(feed, indexes, threads, DocumentReader.NONE, metrics, (_, _) -> {});
         recent = new RecentReader(feed, indexes, follower, DocumentReader.NONE, metrics);
-        messages = new FindMessages(indexes, threads, recent, follower, (_, _) -> true);
+        messages =
+                new FindMessages(indexes, threads, recent, follower, (_, _) -> true, (_, _) -> {});
     }
 
     @AfterEach

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mime.MessageReader;
 import io.culver.mime.ParsedMessage;
+import io.culver.mime.TextUse;
 import io.culver.mime.text.FoldedMail;
 import io.culver.mime.text.MailText;
 import io.culver.mime.text.TextExtractor;
@@ -77,11 +78,11 @@ class ShownTextTest {
         assertEquals(
                 isEvidence,
                 FoldedMail.of(
-                                TextExtractor.asEvidence(
+                                TextExtractor.extract(
                                         new EmailId(1),
                                         meta(mail),
                                         new ByteArrayInputStream(mail),
-                                        List.of()))
+                                        TextUse.EVIDENCE))
                         .contains(wanted));
         try (var account = new OneAccount(directory)) {
             account.add(searched);
@@ -131,12 +132,7 @@ class ShownTextTest {
 
     private static MailText searched(byte[] mail) {
         return TextExtractor.extract(
-                new EmailId(1),
-                meta(mail),
-                new ByteArrayInputStream(mail),
-                List.of(),
-                List.of(),
-                0);
+                new EmailId(1), meta(mail), new ByteArrayInputStream(mail), TextUse.SEARCH);
     }
 
     private static MessageMeta meta(byte[] mail) {

@@ -10,8 +10,9 @@ import java.io.IOException;
  *
  * @param name the file name; empty if there is none
  * @param type the media type that the message declares; empty if it is too long
+ * @param isLong whether the text is wanted in parts, as one response has proved too short for it
  */
-public record DocumentHead(String name, String type) {
+public record DocumentHead(String name, String type, boolean isLong) {
     /** The longest name or type that is sent. */
     private static final int TEXT_MAX = 255;
 
@@ -31,10 +32,11 @@ public record DocumentHead(String name, String type) {
     public void writeTo(DataOutputStream out) throws IOException {
         out.writeUTF(name);
         out.writeUTF(type);
+        out.writeBoolean(isLong);
     }
 
     public static DocumentHead readFrom(DataInputStream in) throws IOException {
         String name = in.readUTF();
-        return new DocumentHead(name, in.readUTF());
+        return new DocumentHead(name, in.readUTF(), in.readBoolean());
     }
 }

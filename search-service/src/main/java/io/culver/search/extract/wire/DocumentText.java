@@ -19,44 +19,90 @@ public record DocumentText(String text, Optional<SkipReason> skipped) {
 
     private static final String COMPLETE = "";
 
+    /** The label of a part that continues the running text. */
+    private static final String RUNNING = "+";
+
+    /** The label of a part that is a text of its own. */
+    private static final String ASIDE = "*";
+
     /** The result for a document whose text is missing. */
     public static DocumentText skipped(SkipReason reason) {
         return new DocumentText("", Optional.of(reason));
     }
 
     public void writeTo(DataOutputStream out) throws IOException {
+        write(skipped.map(SkipReason::label).orElse(COMPLETE), text, out);
+    }
+
+    /** Writes a part of a long document's text. The response follows the last part. */
+    public static void writePart(String text, boolean isRunning, DataOutputStream out)
+            throws IOException {
+        if (!text.isEmpty()) {
+            write(isRunning ? RUNNING : ASIDE, text, out);
+        }
+    }
+
+    private static void write(String label, String text, DataOutputStream out) throws IOException {
         byte[] octets = text.getBytes(StandardCharsets.UTF_8);
         out.writeInt(MAGIC);
-        out.writeUTF(skipped.map(SkipReason::label).orElse(COMPLETE));
+        out.writeUTF(label);
         out.writeInt(octets.length);
         out.write(octets);
         out.flush();
     }
 
-    /**
-     * Reads a response.
-     *
-     * @param charsMax the longest text, in characters
-     * @throws StreamCorruptedException if the response is malformed or too long
-     */
-    public static DocumentText readFrom(DataInputStream in, int charsMax) throws IOException {
-        if (in.readInt() != MAGIC) {
-            throw new StreamCorruptedException("not a response");
+    /** Receives the parts of a long document's text. */
+    public interface Parts {
+        /** For a document that is not long. */
+        Parts NONE = (_, _) -> false;
+
+        /**
+         * Returns false if there is no room for the part.
+         *
+         * @param isRunning whether the part continues the running text, or is a text of its own
+         */
+        boolean take(String text, boolean isRunning);
+    }
+
+    /** What a worker sends: a part, or the response. */
+    public record Frame(String label, String text) {
+        /** Absent for a part. */
+        public Optional<DocumentText> response() {
+            return label.equals(RUNNING) || label.equals(ASIDE)
+                    ? Optional.empty()
+                    : Optional.of(new DocumentText(text, SkipReason.of(label)));
         }
-        String label = in.readUTF();
-        Optional<SkipReason> skipped = SkipReason.of(label);
-        int length = in.readInt();
-        if ((skipped.isEmpty() && !label.equals(COMPLETE)) || length < 0) {
-            throw new StreamCorruptedException("malformed response");
+
+        public boolean isRunning() {
+            return label.equals(RUNNING);
         }
-        if (length > 4L * charsMax) {
-            throw new StreamCorruptedException("response is too long");
+
+        /**
+         * Reads a frame.
+         *
+         * @param charsMax the longest text, in characters
+         * @throws StreamCorruptedException if the frame is malformed or too long
+         */
+        public static Frame readFrom(DataInputStream in, int charsMax) throws IOException {
+            if (in.readInt() != MAGIC) {
+                throw new StreamCorruptedException("not a response");
+            }
+            String label = in.readUTF();
+            int length = in.readInt();
+            boolean isPart = length > 0 && (label.equals(RUNNING) || label.equals(ASIDE));
+            if (length < 0
+                    || !(isPart || label.equals(COMPLETE) || SkipReason.of(label).isPresent())) {
+                throw new StreamCorruptedException("malformed response");
+            }
+            if (length > 4L * charsMax) {
+                throw new StreamCorruptedException("response is too long");
+            }
+            String text = decode(in.readNBytes(length), length);
+            if (text.length() > charsMax) {
+                throw new StreamCorruptedException("response is too long");
+            }
+            return new Frame(label, text);
         }
-        String text = decode(in.readNBytes(length), length);
-        if (text.length() > charsMax) {
-            throw new StreamCorruptedException("response is too long");
-        }
-        return new DocumentText(text, skipped);
     }
 
     private static String decode(byte[] octets, int length) throws IOException {

@@ -19,8 +19,8 @@ public enum SkipReason {
     /** The worker's response was malformed or too long. */
     ANSWER,
     /**
-     * The document unpacks to too much data or is nested too deeply. The text before that may be
-     * indexed.
+     * The document has too much text, unpacks to too much data or is nested too deeply. The text
+     * before that may be indexed.
      */
     EXPANSION,
     /**
@@ -39,6 +39,11 @@ public enum SkipReason {
 
     static Optional<SkipReason> of(String label) {
         return Arrays.stream(values()).filter(reason -> reason.label().equals(label)).findFirst();
+    }
+
+    /** Whether the worker ended for no known cause. A crashing JVM prints into its response. */
+    public boolean isCrash() {
+        return this == CRASH || this == ANSWER;
     }
 
     /** The position of this reason's bit in the numbers that indexes store. Must never change. */

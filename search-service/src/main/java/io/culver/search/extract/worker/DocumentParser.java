@@ -5,12 +5,16 @@ import io.culver.mime.TextUse;
 import io.culver.search.extract.wire.DocumentHead;
 import io.culver.search.extract.wire.DocumentText;
 import io.culver.search.extract.wire.SkipReason;
+import io.culver.search.limits.SearchLimits;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.apache.poi.openxml4j.util.ZipSecureFile;
+import org.apache.tika.config.OutputLimits;
 import org.apache.tika.detect.DefaultDetector;
 import org.apache.tika.exception.EncryptedDocumentException;
 import org.apache.tika.exception.TikaException;
@@ -54,6 +58,9 @@ final class DocumentParser {
      */
     private static final List<String> BOMBS = List.of("zip bomb", "zip-bomb", "jaxp0001");
 
+    /** The best compression that POI accepts by default. */
+    private static final double INFLATE_RATIO = ZipSecureFile.getMinInflateRatio();
+
     private final int charsMax;
 
     /** An explicit list: Tika's other parsers would only enlarge the attack surface. */
@@ -79,7 +86,7 @@ final class DocumentParser {
                     new ZipParser());
 
     /**
-     * @param charsMax the longest text; the rest is cut off
+     * @param charsMax the longest text of one response
      */
     DocumentParser(int charsMax) {
         this.charsMax = charsMax;
@@ -91,25 +98,62 @@ final class DocumentParser {
      */
     DocumentText parse(DocumentHead head, Path document) throws IOException {
         var text = new StringWriter();
-        var context = new ParseContext();
-        var parts = new EmbeddedDocuments();
-        context.set(Parser.class, parser);
-        context.set(EmbeddedDocumentExtractor.class, parts);
-        context.set(PDFParserConfig.class, pdf());
-        context.set(OfficeParserConfig.class, office());
+        Metadata metadata = metadata(head);
+        Optional<SkipReason> skipped =
+                parse(head, document, new WriteOutContentHandler(text, charsMax), metadata);
+        String shown = CardText.of(text.toString().strip(), TextUse.SEARCH);
+        var all = new StringBuilder(titled(metadata, shown));
+        Hyphenation.eachJoined(
+                shown, charsMax, it -> all.append(all.length() > charsMax ? "" : it));
+        return new DocumentText(
+                cut(all.toString()),
+                all.length() > charsMax ? Optional.of(SkipReason.EXPANSION) : skipped);
+    }
+
+    /** The same for a document of any length: sends its text in parts, and returns its title. */
+    DocumentText parseLong(DocumentHead head, Path document, DataOutputStream out)
+            throws IOException {
+        Metadata metadata = metadata(head);
+        try (var text = new TextParts(out, charsMax)) {
+            Optional<SkipReason> skipped =
+                    parse(head, document, new WriteOutContentHandler(text, -1), metadata);
+            return new DocumentText(cut(titled(metadata, "")), skipped);
+        }
+    }
+
+    private static Metadata metadata(DocumentHead head) {
         var metadata = new Metadata();
         if (!head.name().isEmpty()) {
             metadata.set(TikaCoreProperties.RESOURCE_NAME_KEY, head.name());
         }
         metadata.set(HttpHeaders.CONTENT_TYPE, head.type());
-        Optional<SkipReason> skipped;
-        try (var octets = TikaInputStream.get(document)) {
-            skipped = parse(octets, new WriteOutContentHandler(text, charsMax), metadata, context);
+        return metadata;
+    }
+
+    private Optional<SkipReason> parse(
+            DocumentHead head, Path document, WriteOutContentHandler text, Metadata metadata)
+            throws IOException {
+        var context = new ParseContext();
+        var parts =
+                new EmbeddedDocuments(
+                        head.isLong()
+                                ? SearchLimits.LONG_EMBEDDED_DOCUMENTS
+                                : SearchLimits.EMBEDDED_DOCUMENTS);
+        context.set(Parser.class, parser);
+        context.set(EmbeddedDocumentExtractor.class, parts);
+        context.set(PDFParserConfig.class, pdf());
+        context.set(OfficeParserConfig.class, office());
+        if (head.isLong()) {
+            // A log or a table can compress as well as a bomb. The service limits the text instead.
+            var limits = new OutputLimits();
+            limits.setZipBombThreshold(Long.MAX_VALUE);
+            context.set(OutputLimits.class, limits);
         }
-        String shown = CardText.of(text.toString().strip(), TextUse.SEARCH);
-        return new DocumentText(
-                cut(titled(metadata, Hyphenation.withJoinedWords(shown, charsMax))),
-                parts.areTooMany() ? Optional.of(SkipReason.EXPANSION) : skipped);
+        ZipSecureFile.setMinInflateRatio(head.isLong() ? 0 : INFLATE_RATIO);
+        try (var octets = TikaInputStream.get(document)) {
+            Optional<SkipReason> skipped = parse(octets, text, metadata, context);
+            return parts.areTooMany() ? Optional.of(SkipReason.EXPANSION) : skipped;
+        }
     }
 
     private Optional<SkipReason> parse(
@@ -126,7 +170,7 @@ final class DocumentParser {
             return Optional.empty();
         } catch (IOException | SAXException | TikaException | RuntimeException e) {
             if (WriteLimitReachedException.isWriteLimitReached(e)) {
-                return Optional.empty(); // the text was cut off, which is no failure
+                return Optional.of(SkipReason.EXPANSION);
             }
             return Optional.of(isBomb(e) ? SkipReason.EXPANSION : SkipReason.CORRUPT);
         } catch (LinkageError _) {

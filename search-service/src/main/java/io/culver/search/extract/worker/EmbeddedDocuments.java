@@ -17,10 +17,15 @@ import org.xml.sax.SAXException;
  * office documents. Limits their number, depth and unpacked size.
  */
 final class EmbeddedDocuments extends ParsingEmbeddedDocumentExtractor {
+    private final int most;
     private int count;
     private int depth;
     private long octets;
     private boolean areTooMany;
+
+    EmbeddedDocuments(int most) {
+        this.most = most;
+    }
 
     /** Whether a limit was exceeded. */
     boolean areTooMany() {
@@ -41,7 +46,7 @@ final class EmbeddedDocuments extends ParsingEmbeddedDocumentExtractor {
             boolean isWithHtml)
             throws SAXException, IOException {
         count++;
-        if (count > SearchLimits.EMBEDDED_DOCUMENTS || depth >= SearchLimits.EMBEDDED_DEPTH) {
+        if (count > most || depth >= SearchLimits.EMBEDDED_DEPTH) {
             throw tooMany();
         }
         depth++;

@@ -3,6 +3,7 @@ package io.culver.search.extract.worker;
 import io.culver.mime.HtmlText;
 import io.culver.mime.TextUse;
 import java.io.IOException;
+import java.io.Reader;
 import java.util.Set;
 import org.apache.tika.config.ServiceLoader;
 import org.apache.tika.detect.AutoDetectReader;
@@ -35,7 +36,14 @@ final class HtmlParser implements Parser {
         var text = new XHTMLContentHandler(handler, metadata);
         text.startDocument();
         try (var reader = new AutoDetectReader(html, metadata, new ServiceLoader())) {
-            text.characters(HtmlText.of(reader, TextUse.SEARCH));
+            var links = new StringBuilder();
+            Reader shown =
+                    HtmlText.reader(reader, TextUse.SEARCH, it -> links.append('\n').append(it));
+            char[] block = new char[8192];
+            for (int count = shown.read(block); count >= 0; count = shown.read(block)) {
+                text.characters(block, 0, count);
+            }
+            text.characters(links.toString());
         }
         text.endDocument();
     }

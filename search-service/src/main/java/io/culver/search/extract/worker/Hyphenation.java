@@ -1,5 +1,6 @@
 package io.culver.search.extract.worker;
 
+import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,25 +15,30 @@ final class Hyphenation {
 
     private Hyphenation() {}
 
+    /** Receives lines. */
+    interface Lines {
+        void accept(String lines) throws IOException;
+    }
+
     /**
-     * Appends each such place with and without its hyphen, as only a dictionary could tell
+     * Passes on each such place with and without its hyphen, as only a dictionary could tell
      * "can-cel" from "well-known".
+     *
+     * @param charsMax of the lines that are passed on at a time
      */
-    static String withJoinedWords(String text, int charsMax) {
-        var all = new StringBuilder(text);
-        Matcher found = BREAK.matcher(text);
-        while (all.length() < charsMax && found.find()) {
+    static void eachJoined(String text, int charsMax, Lines lines) throws IOException {
+        var joined = new StringBuilder();
+        for (Matcher found = BREAK.matcher(text); found.find(); ) {
             String before = text.substring(edge(text, found.start(), -1), found.start());
             String after = text.substring(found.end(), edge(text, found.end(), 1));
-            all.append('\n')
-                    .append(before)
-                    .append(after)
-                    .append('\n')
-                    .append(before)
-                    .append('-')
-                    .append(after);
+            joined.append('\n').append(before).append(after);
+            joined.append('\n').append(before).append('-').append(after);
+            if (joined.length() > charsMax / 2) {
+                lines.accept(joined.toString());
+                joined.setLength(0);
+            }
         }
-        return all.toString();
+        lines.accept(joined.toString());
     }
 
     /** Where the context ends in a direction: between words, unless they are very long. */

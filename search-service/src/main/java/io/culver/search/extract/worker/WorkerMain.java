@@ -100,7 +100,7 @@ public final class WorkerMain {
 
     private DocumentText answer(DocumentHead head) throws IOException {
         try {
-            return parser.parse(head, spool);
+            return head.isLong() ? parser.parseLong(head, spool, out) : parser.parse(head, spool);
         } catch (StackOverflowError _) {
             // Libraries may be in an inconsistent state: the next document gets another process.
             throw WorkerExit.DEPTH.halt();

@@ -15,7 +15,7 @@ public record Gap(LoginName custodian, Optional<EmailId> email, Reason reason) {
         DAMAGED("the stored message is damaged"),
         MISSING("the store lacks this message"),
         DOCUMENTS("attached documents or encrypted parts were not searched"),
-        TOO_LONG("only the beginning of its header or text was searched"),
+        TOO_LONG("only the beginning of its header, or its first parts, were searched"),
         SWEPT("deleted and swept before the hold"),
         NOT_STORED("mail was forwarded, discarded or refused without a copy"),
         LOG_DAMAGED(

@@ -120,8 +120,9 @@ public record Query(
                 && isInAny(mail, subject, "subject");
     }
 
-    boolean matchesText(FoldedMail mail) {
-        return text.stream().map(SearchCriteria.Text::new).anyMatch(mail::contains);
+    /** Any of them may match. */
+    List<SearchCriteria.Text> texts() {
+        return text.stream().map(SearchCriteria.Text::new).toList();
     }
 
     /** Mail has an international domain in either spelling. */

@@ -4,10 +4,11 @@ import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.ingest.BlobReader;
 import io.culver.mime.TextUse;
-import io.culver.mime.text.LongHtml;
 import io.culver.mime.text.MailText;
+import io.culver.mime.text.PieceStream;
 import io.culver.mime.text.SparseMessage;
 import io.culver.mime.text.TextExtractor;
+import io.culver.mime.text.TextSink;
 import io.culver.mime.text.TextSpans;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
@@ -15,6 +16,7 @@ import io.culver.model.Octets;
 import io.culver.model.Sha256;
 import io.culver.model.Span;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -25,26 +27,24 @@ import java.util.function.Consumer;
 record StoredMessage(EmailId email, MessageMeta meta, BlobReader reader) {
     /** The text of its header; of old mail, only the listed fields. */
     MailText header() {
-        return extract(
+        InputStream header =
                 meta.header().isPresent()
-                        ? SparseMessage.keptHeader(meta)
-                        : List.of(piece(TextSpans.header(meta.structure()))),
-                List.of());
+                        ? new SparseMessage(SparseMessage.keptHeader(meta))
+                        : open(List.of(TextSpans.header(meta.structure())));
+        return TextExtractor.extract(email, meta, header, TextUse.EVIDENCE);
     }
 
-    /** All that SEARCH TEXT covers without the search service. */
-    MailText text() {
-        return extract(
-                TextSpans.of(meta.structure()).stream().map(this::piece).toList(),
-                LongHtml.texts(meta.structure(), this::octets, TextUse.EVIDENCE));
+    /**
+     * All that SEARCH TEXT covers without the search service: passes on the body, and returns the
+     * headers.
+     */
+    MailText text(TextSink body) {
+        InputStream message = open(TextSpans.of(meta.structure()));
+        return TextExtractor.extract(email, meta, message, TextUse.EVIDENCE, body);
     }
 
-    private MailText extract(List<SparseMessage.Piece> pieces, List<String> longHtml) {
-        return TextExtractor.asEvidence(email, meta, new SparseMessage(pieces), longHtml);
-    }
-
-    private SparseMessage.Piece piece(Span span) {
-        return SparseMessage.Piece.of(span, octets(span));
+    private InputStream open(List<Span> spans) {
+        return PieceStream.ofMessage(spans, this::octets);
     }
 
     private Octets octets(Span span) {

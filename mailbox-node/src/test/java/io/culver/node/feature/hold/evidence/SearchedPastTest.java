@@ -50,9 +50,9 @@ class SearchedPastTest extends OneCustodian {
         append("Content-Type: application/pdf\r\n" + mail("document"));
         append("Content-Type: application/pkcs7-mime\r\n" + mail("encrypted"));
         append(
-                mail("long")
-                        + "0123456789abcd\r\n".repeat(MimeLimits.SEARCHED_CHARS_MAX / 14)
-                        + "needle");
+                "Content-Type: multipart/mixed; boundary=b\r\n\r\n"
+                        + "--b\r\n\r\n\r\n".repeat(MimeLimits.PARTS_MAX - 2)
+                        + "--b\r\n");
         append("Content-Type: application/pdf\r\n" + mail("needle"));
         append(mail("plain"));
 
@@ -69,6 +69,16 @@ class SearchedPastTest extends OneCustodian {
                 List.of("documents", "documents", "too_long", "yes"),
                 open(with).rows("index.csv", "match"));
         assertTrue(search("'subject':['plain'],'text':['needle']").complete());
+    }
+
+    @Test
+    void readsALongTextToItsEnd() {
+        String lines = "> 0123456789ab\r\n".repeat(400_000);
+        append(mail("long") + lines + "> old\r\n> harbour");
+        append(mail("other") + lines);
+
+        assertEquals("long", found("'text':['old harbour']"));
+        assertTrue(search("'text':['old harbour']").complete());
     }
 
     @Test
