@@ -37,6 +37,19 @@ class LargeBodyTest {
     }
 
     @Test
+    void containsReadsHtmlToItsEnd() {
+        String mail =
+                "Content-Type: text/html\r\n\r\n"
+                        + "<p>a row of the ledger".repeat(60_000)
+                        + "<p>setup.exe";
+        assertEquals(
+                "discard\n",
+                Running.result(
+                        "require \"body\"; if body :text :contains \"setup.exe\" { discard; }",
+                        Running.delivery("eve@example.com", "me@example.org", mail)));
+    }
+
+    @Test
     @Tag("slow")
     void aLongListOfWordsIsCheap() {
         assertEquals(

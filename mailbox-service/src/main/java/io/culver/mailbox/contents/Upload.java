@@ -80,6 +80,8 @@ public final class Upload {
     /** The messages of the request. Unlike {@link #messages}, they are never discarded. */
     private List<NewMessage> listed = List.of();
 
+    private boolean hasLongText;
+
     Upload(Services services, AccountUse use, Attempt attempt, RequestFactory request) {
         this.services = services;
         this.account = use.account();
@@ -198,6 +200,7 @@ public final class Upload {
         chunks.add(ended.content.stored());
         incoming = null;
         contentsDigest = 31 * contentsDigest + digestOf(meta);
+        hasLongText |= NewMailNotices.isLong(meta);
         EmailId email = ended.email;
         messages.add(
                 new NewMessage(
@@ -223,14 +226,21 @@ public final class Upload {
      */
     public AppendResult commit() {
         AppendResult appended = commitSilently();
-        services.notifier.added(
-                account, listed.stream().map(NewMessage::email).toList(), appended.modSeq());
+        announce(listed, appended.modSeq());
         return appended;
     }
 
     /** Notifies the search service of the change that has added the messages. */
     public void announce(ModSeq seq) {
-        services.notifier.added(account, messages.stream().map(NewMessage::email).toList(), seq);
+        announce(messages, seq);
+    }
+
+    private void announce(List<NewMessage> added, ModSeq seq) {
+        if (hasLongText) {
+            services.notifier.addedLong(account, seq);
+        } else {
+            services.notifier.added(account, added.stream().map(NewMessage::email).toList(), seq);
+        }
     }
 
     /**

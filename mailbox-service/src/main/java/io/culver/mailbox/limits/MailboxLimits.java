@@ -248,6 +248,9 @@ public final class MailboxLimits {
     /** New messages of an account after which the search service is notified to index them. */
     public static final int INDEXED_TOGETHER = 100;
 
+    /** Octets of text for which a single message is indexed: as long as a hundred others take. */
+    public static final int INDEXED_ALONE = 1 << 20;
+
     // Copies of search indexes
 
     /** Files of one index, including those being uploaded: Lucene writes at most about 200. */

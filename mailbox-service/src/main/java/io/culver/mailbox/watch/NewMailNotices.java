@@ -1,9 +1,12 @@
 package io.culver.mailbox.watch;
 
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mime.text.TextSpans;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import io.culver.model.MessageMeta;
 import io.culver.model.ModSeq;
+import io.culver.model.Span;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -37,6 +40,20 @@ public final class NewMailNotices {
                 || emails.stream().anyMatch(it -> (it.value() + 1) % PERIOD == 0)) {
             notifier.changed(account, seq);
         }
+    }
+
+    /**
+     * Whether a message has so much text that a search should not have to index a hundred of them.
+     */
+    public static boolean isLong(MessageMeta meta) {
+        return meta.size().octets() > MailboxLimits.INDEXED_ALONE
+                && TextSpans.of(meta.structure()).stream().mapToLong(Span::length).sum()
+                        > MailboxLimits.INDEXED_ALONE;
+    }
+
+    /** Takes note of a {@linkplain #isLong long} message, and returns immediately. */
+    public void addedLong(AccountId account, ModSeq seq) {
+        notifier.changed(account, seq);
     }
 
     /** Takes note of the end of an import, and returns immediately. */

@@ -118,7 +118,7 @@ final class MailDocument {
         }
         List<Piece> pieces = new ArrayList<>();
         var cutter = new PieceCutter(pieces::add);
-        texts.forEach(cutter::add);
+        folded.forEach(cutter::addFolded);
         cutter.finish();
         return pieces;
     }

@@ -30,6 +30,11 @@ public final class PieceCutter implements TextSink {
         return new OpenText();
     }
 
+    /** Adds a whole text that is folded already. */
+    void addFolded(String folded) {
+        new OpenText().endWith(folded);
+    }
+
     /** Passes on the last piece. */
     public void finish() {
         if (!shortTexts.isEmpty()) {
@@ -65,7 +70,11 @@ public final class PieceCutter implements TextSink {
 
         @Override
         public void end() {
-            cut(rest.concat(folding.end()));
+            endWith(folding.end());
+        }
+
+        void endWith(String folded) {
+            cut(rest.isEmpty() ? folded : rest.concat(folded));
             if (number.isPresent()) {
                 pieces.accept(
                         new Piece(number.getAsInt(), List.of(rest), repeated, OptionalInt.empty()));

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Mail that 0.7 has cut, or whose worker has crashed, is indexed again; and no other mail is. */
 class CutMailTest {
     private static final AccountId ANNE = new AccountId(new UUID(0, 1));
-    private static final String ROWS = "a row of the ledger\n".repeat(60_000);
+    private static final String ROWS = "transferred yesterday\n".repeat(55_000);
     private static final String KEPT = ROWS.substring(0, 1 << 20);
 
     @TempDir private Path directory;

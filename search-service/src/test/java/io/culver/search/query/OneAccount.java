@@ -6,6 +6,7 @@ import io.culver.model.EmailId;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
 import io.culver.search.index.Cancellation;
+import io.culver.search.index.IndexFields;
 import io.culver.search.index.IndexSettings;
 import io.culver.search.index.OpenIndexes;
 import io.culver.search.index.PreparedMail;
@@ -19,6 +20,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.Terms;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /** The index of one account, for tests. */
@@ -53,6 +56,23 @@ public final class OneAccount implements AutoCloseable {
         try (var lease = indexes.borrow(account)) {
             lease.index().add(List.of(PreparedMail.of(mail)));
             lease.index().setIndexedSeq(new ModSeq(++changes));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The size of the bodies' dictionaries. */
+    long terms() {
+        try (var lease = indexes.borrow(account)) {
+            return lease.index()
+                    .read(reader -> {
+                        long terms = 0;
+                        for (LeafReaderContext leaf : reader.leaves()) {
+                            terms += Terms.getTerms(leaf.reader(), IndexFields.BODY_TERMS).size();
+                            terms += Terms.getTerms(leaf.reader(), IndexFields.BODY_PAIRS).size();
+                        }
+                        return terms;
+                    });
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -10,6 +10,7 @@ import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.SearchCriteria;
 import io.culver.search.ingest.Extraction;
+import io.culver.search.limits.SearchLimits;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +34,9 @@ class TextCostTest {
 
     /** Most of it is garbage at once. */
     private static final long ALLOCATED_MAX = DataSize.ofMebibytes(96).octets();
+
+    /** What Lucene allocates for each different term. It holds at most one buffer of them. */
+    private static final long ALLOCATED_PER_TERM = 600;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final SearchCriteria.OfText WANTED = new SearchCriteria.Text("old harbour");
@@ -81,7 +85,11 @@ class TextCostTest {
             assertEquals(List.of(2L), account.find(WANTED));
 
             long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
-            assertTrue(allocated < ALLOCATED_MAX, allocated + " octets");
+            long beyondOneDocument =
+                    Math.max(0, account.terms() - SearchLimits.MESSAGE_DIFFERENT_TERMS);
+            assertTrue(
+                    allocated < ALLOCATED_MAX + beyondOneDocument * ALLOCATED_PER_TERM,
+                    allocated + " octets");
             assertTrue(FoldedMail.of(text).contains(WANTED));
             assertEquals(List.of(), account.find(new SearchCriteria.Body("new harbour")));
         }
@@ -117,7 +125,7 @@ class TextCostTest {
 
     private static byte[] message(String type, byte[] body) {
         byte[] head = utf8("Content-Type: text/" + type + "; charset=utf-8\r\n\r\n");
-        // Within the characters that are searched, and after the terms that the index lists.
+        // After the terms that fit into one document.
         int half = body.length / 2;
         byte[] wanted = utf8("> The old harbour. ");
         return ByteBuffer.allocate(head.length + wanted.length + body.length)

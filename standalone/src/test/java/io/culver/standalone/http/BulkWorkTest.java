@@ -223,4 +223,26 @@ class BulkWorkTest {
                         .at("/list/0/preview")
                         .asString());
     }
+
+    @Test
+    void imapAndJmapFindAndMarkTheLastRowOfAnAttachedTable() {
+        JmapUser user = JmapUser.add(api, root);
+        String id =
+                user.append(
+                        "INBOX",
+                        "Content-Type: multipart/mixed; boundary=b\n\n--b\n\nAbernathy\n--b\nContent-Type: text/csv; name=a.csv\n\n"
+                                + "2026-03-01;Transfer;Example Ltd;120.00\n".repeat(40_000)
+                                + "1;Zimmermann\n--b--\n");
+        assertEquals(
+                "* SEARCH 1",
+                user.imapResponse("SELECT INBOX", "SEARCH BODY Zimmermann TEXT Abernathy"));
+        assertEquals("* SEARCH", user.imapResponse("SELECT INBOX", "SEARCH NOT BODY Zimmermann"));
+        String filter = "filter: {body: 'zimmermann'}";
+        assertEquals(List.of(id), JmapUser.texts(user.call("Email/query", filter).get("ids")));
+        assertEquals(
+                "Ltd;120.00 1;<mark>Zimmermann</mark>",
+                user.call("SearchSnippet/get", filter + ", emailIds: ['" + id + "']")
+                        .at("/list/0/preview")
+                        .asString());
+    }
 }
