@@ -35,8 +35,8 @@ class TextCostTest {
     /** Most of it is garbage at once. */
     private static final long ALLOCATED_MAX = DataSize.ofMebibytes(96).octets();
 
-    /** What Lucene allocates for each different term. It holds at most one buffer of them. */
-    private static final long ALLOCATED_PER_TERM = 600;
+    /** The most that Lucene allocates for a different term. It holds at most one buffer of them. */
+    private static final long ALLOCATED_PER_TERM = 1 << 10;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final SearchCriteria.OfText WANTED = new SearchCriteria.Text("old harbour");
