@@ -120,7 +120,7 @@ final class MailDocument {
         var cutter = new PieceCutter(pieces::add);
         folded.forEach(cutter::addFolded);
         cutter.finish();
-        return pieces;
+        return List.copyOf(pieces);
     }
 
     private static void addBody(
