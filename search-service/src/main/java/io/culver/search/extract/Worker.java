@@ -154,12 +154,7 @@ final class Worker implements Closeable {
     private DocumentText answer(Duration time, DocumentText.Parts parts) {
         try {
             while (true) {
-                DocumentText.Frame frame =
-                        inTime(
-                                time,
-                                () ->
-                                        DocumentText.Frame.readFrom(
-                                                in, SearchLimits.ATTACHMENT_CHARS));
+                DocumentText.Frame frame = inTime(time, this::nextFrame);
                 Optional<DocumentText> response = frame.response();
                 if (response.isPresent()) {
                     return response.get();
@@ -176,6 +171,10 @@ final class Worker implements Closeable {
         } catch (IOException _) {
             return failed(SkipReason.CRASH);
         }
+    }
+
+    private DocumentText.Frame nextFrame() throws IOException {
+        return DocumentText.Frame.readFrom(in, SearchLimits.ATTACHMENT_CHARS);
     }
 
     private <T> T inTime(Duration time, Step<T> step) throws IOException {
