@@ -29,7 +29,22 @@ public record Lives(List<Life> later) {
         return later.stream().anyMatch(it -> it.skips(seq));
     }
 
-    /** The same for an email id. */
+    /** The same, only by a life after a gap in the store's heartbeat. */
+    public boolean skipAfterGap(ModSeq seq) {
+        return !later.isEmpty() && later.stream().anyMatch(it -> it.skips(seq) && it.isAfterGap());
+    }
+
+    /** Those that began as something was known to be lost or replaced, oldest first. */
+    public List<Life> deliberate() {
+        return later.stream().filter(it -> !it.isAfterGap()).toList();
+    }
+
+    /** Whether this email id is below those of the present life. */
+    public boolean precedes(EmailId email) {
+        return !later.isEmpty() && email.value() < later.getLast().firstEmail().value();
+    }
+
+    /** Whether this email id was skipped. */
     public boolean skip(EmailId email) {
         for (Life it : later) { // no stream: each append calls this
             if (it.skips(email)) {

@@ -21,10 +21,12 @@ import io.culver.mailbox.heartbeat.Heartbeat;
 import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.limits.HeartbeatLimits;
 import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.AccountRetention;
 import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.owner.DeletionGuard;
+import io.culver.mailbox.owner.Gaps;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
@@ -49,6 +51,7 @@ import io.culver.mailbox.watch.Watches;
 import io.culver.mailbox.work.Step;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.storage.FileScrub;
+import io.culver.storage.StoreLayout;
 import io.culver.storage.codec.MasterKeys;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
@@ -180,8 +183,22 @@ public final class MailboxService implements AutoCloseable {
                         config.standardQuota());
         return new AccountOwners(
                 environment.serving(
-                        it -> config.standardQuota().with(quotas.of(it)), hooks.asReceiver()),
+                        it -> config.standardQuota().with(quotas.of(it)),
+                        hooks.asReceiver(),
+                        gaps(store)),
                 config.accountHeap());
+    }
+
+    /** A standby never skips. Neither does a store in memory, which no snapshot can bring back. */
+    private Gaps gaps(Store store) {
+        if (store.layout().get().kind() == StoreLayout.Kind.MEMORY) {
+            return Gaps.NONE;
+        }
+        heartbeat.afterGap(() -> owners.evictAll()); // they may be ahead of the store
+        return new Gaps(
+                () -> copy.isHeld() ? Optional.empty() : Optional.of(heartbeat),
+                (account, state) ->
+                        new AccountUidls(store.uidls(), owners).keepAcrossRenewal(account, state));
     }
 
     private AccountService newAccounts(

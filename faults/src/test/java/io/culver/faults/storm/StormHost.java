@@ -109,6 +109,7 @@ final class StormHost implements AutoCloseable {
                                 random,
                                 meters,
                                 TracerProvider.noop().get("test")));
+        mailboxService.startHeartbeat();
         mailboxService.startSweeping();
         var mailboxServer =
                 InProcessServerBuilder.forName(name + "mailbox")

@@ -105,9 +105,13 @@ public final class FetchRows {
                 now = owner.current();
             }
             Messages messages = now.requireMailbox(mailbox).as(use.actor()).messages();
+            ModSeq since =
+                    changedSince.equals(ModSeq.ZERO) || owner.changes().isLost(now, changedSince)
+                            ? ModSeq.ZERO
+                            : changedSince;
             return new Selection(
                     new RowBatches(
-                            messages.select(done.isEmpty() ? uids : uids.minus(done), changedSince),
+                            messages.select(done.isEmpty() ? uids : uids.minus(done), since),
                             MailboxLimits.ROWS_PER_RESPONSE),
                     now.seq());
         }

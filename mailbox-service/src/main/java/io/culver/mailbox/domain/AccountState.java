@@ -16,6 +16,7 @@ import io.culver.model.Quota;
 import io.culver.model.QuotaLimits;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
+import io.culver.model.Uid;
 import io.culver.model.UidValidity;
 import java.time.Instant;
 import java.util.Collection;
@@ -151,6 +152,11 @@ public final class AccountState {
     /** The first email id that was not reserved yet. */
     public EmailId nextEmail() {
         return new EmailId(counters.nextEmail());
+    }
+
+    /** The UID of the next message in a mailbox: UIDNEXT, unless the mailbox has yet to skip. */
+    public Uid nextUid(MailboxState mailbox) {
+        return SkipMark.of(this).nextUid(this, mailbox);
     }
 
     public Optional<MailboxState> mailbox(MailboxId id) {

@@ -141,6 +141,11 @@ public final class MailboxChanges {
         return traffic.removed.build().intersect(uids);
     }
 
+    /** Those of {@code uids} below {@code end} that no message has. */
+    public static UidSet absentBelow(Uid end, MailboxState mailbox, UidSet uids) {
+        return below(end).intersect(uids).minus(mailbox.messages().uids());
+    }
+
     private static MailboxDelta.Changed changed(
             AccountState state,
             MailboxState mailbox,

@@ -153,7 +153,7 @@ final class MessageDecisions {
                         .toList();
         requireKeywords(mailbox, spelled.stream().flatMap(it -> it.flags().stream()));
         return new Change.MessagesAppended(
-                mailbox.id(), mailbox.uidValidity(), mailbox.uidNext(), spelled);
+                mailbox.id(), mailbox.uidValidity(), state.nextUid(mailbox), spelled);
     }
 
     Decision store(Request.StoreFlags request) {
@@ -280,7 +280,7 @@ final class MessageDecisions {
                         uids,
                         target.id(),
                         target.uidValidity(),
-                        target.uidNext(),
+                        state.nextUid(target),
                         missing(target)));
     }
 
@@ -298,7 +298,7 @@ final class MessageDecisions {
                         uids,
                         target.id(),
                         target.uidValidity(),
-                        target.uidNext(),
+                        state.nextUid(target),
                         missing(target)));
     }
 
@@ -339,8 +339,8 @@ final class MessageDecisions {
     }
 
     /** Refuses if UIDs run out. UIDNEXT must remain a valid UID, too. */
-    private static void requireUids(MailboxState mailbox, long count) {
-        if (mailbox.uidNext().value() + count > Uid.MAX) {
+    private void requireUids(MailboxState mailbox, long count) {
+        if (state.nextUid(mailbox).value() + count > Uid.MAX) {
             throw MailboxLimit.UIDS.refusal();
         }
     }

@@ -109,7 +109,7 @@ public final class NewLife {
                 Duration.between(LifeLimits.EPOCH, now).toMillis()
                         * LifeLimits.NUMBERS_PER_MILLISECOND;
         long advanced = own + sinceLastEntry.toMillis() * LifeLimits.NUMBERS_PER_MILLISECOND;
-        return Math.max(ofClock, Math.max(advanced, given) + LifeLimits.NUMBERS);
+        return Life.notAfterGap(Math.max(ofClock, Math.max(advanced, given) + LifeLimits.NUMBERS));
     }
 
     /**

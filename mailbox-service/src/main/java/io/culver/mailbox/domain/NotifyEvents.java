@@ -181,7 +181,10 @@ public final class NotifyEvents {
             Optional<MailboxName> mailbox,
             Set<AnnotationName> names) {
         List<AnnotationName> visible =
-                names.stream().filter(it -> actor instanceof Actor.Owner || it.isShared()).toList();
+                names.stream()
+                        .filter(it -> !it.equals(SkipMark.NAME))
+                        .filter(it -> actor instanceof Actor.Owner || it.isShared())
+                        .toList();
         if (mailbox.map(this::isVisible).orElse(actor instanceof Actor.Owner)
                 && !visible.isEmpty()) {
             annotated.add(new Annotated(committed.seq(), committed.op(), mailbox, visible));

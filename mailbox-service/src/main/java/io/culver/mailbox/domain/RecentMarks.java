@@ -34,7 +34,7 @@ public record RecentMarks(ModSeq life, Map<MailboxId, Uid> first) {
         Map<MailboxId, Uid> first = new HashMap<>();
         state.mailboxes().forEach(it -> first.put(it.id(), mark.apply(it)));
         first.values().removeIf(FIRST::equals);
-        List<Life> lives = state.lives().later();
+        List<Life> lives = state.lives().deliberate();
         return new RecentMarks(lives.isEmpty() ? ModSeq.ZERO : lives.getLast().first(), first);
     }
 
@@ -43,7 +43,7 @@ public record RecentMarks(ModSeq life, Map<MailboxId, Uid> first) {
      * may have been notified of it in the time that was lost.
      */
     public RecentMarks inLifeOf(AccountState state) {
-        List<Life> lives = state.lives().later();
+        List<Life> lives = state.lives().deliberate();
         if (lives.isEmpty() || !lives.getLast().first().isAfter(life)) {
             return this;
         }

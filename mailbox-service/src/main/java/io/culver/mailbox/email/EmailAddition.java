@@ -50,13 +50,11 @@ public final class EmailAddition extends EmailPlan {
         List<MailboxState> targets = targets(view, mailboxes, List.of());
         targets.forEach(it -> requireChangeable(view, it, stored.flags()));
         MailboxState first = targets.getFirst();
+        UidSet uid = UidSet.of(commit.state().nextUid(first));
         commit.add(new Request.AppendMessages(first.name(), List.of(stored)));
         targets.stream()
                 .skip(1)
-                .forEach(it ->
-                        commit.add(
-                                new Request.CopyMessages(
-                                        first.id(), UidSet.of(first.uidNext()), it.name())));
+                .forEach(it -> commit.add(new Request.CopyMessages(first.id(), uid, it.name())));
         return Map.of();
     }
 }

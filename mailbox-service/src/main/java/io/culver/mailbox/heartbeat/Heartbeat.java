@@ -57,6 +57,8 @@ public final class Heartbeat {
     private volatile Known known =
             new Known(Optional.empty(), Gap.NONE, Instant.EPOCH, Instant.EPOCH, true);
 
+    private volatile Runnable listener = () -> {};
+
     /** Reads nothing yet. */
     public Heartbeat(Registry registry, Clock clock) {
         this.registry = registry;
@@ -106,9 +108,16 @@ public final class Heartbeat {
         return known.gap();
     }
 
-    /** The last gap that this node knows of. Reads nothing. */
-    public Gap knownGap() {
-        return known.gap();
+    /** Sets what runs when this node finds a new gap in the row, before any caller gets it. */
+    public void afterGap(Runnable work) {
+        listener = work;
+    }
+
+    /**
+     * Deletes the row of a restored store that no node uses: all accounts get new numbers anyway.
+     */
+    public static void forget(Registry registry) {
+        registry.find(SECTION, NAME).ifPresent(registry::delete);
     }
 
     /** Renews the row, unless another node has just done so. Fails if the store does. */
@@ -116,6 +125,9 @@ public final class Heartbeat {
         lock.lock();
         try {
             Beat beat = renewed(UnaryOperator.identity());
+            if (known.beat().filter(it -> it.gap() != beat.gap()).isPresent()) {
+                listener.run();
+            }
             Instant now = clock.instant();
             known = new Known(Optional.of(beat), new Gap(beat.gap(), false), now, now, false);
         } catch (MailException failure) {

@@ -21,7 +21,21 @@ public final class LifeLimits {
      */
     public static final long UIDS = 1_000_000;
 
-    /** Beyond this many lives, a resync only renews UIDVALIDITY. Each takes 40 octets of a root. */
+    /** Entries, email ids or mailbox ids that no account uses in each second between two gaps. */
+    public static final long NUMBERS_PER_SECOND = 1024;
+
+    /**
+     * A mailbox that is further above the others, as after an import, does not raise their UIDs.
+     */
+    public static final long DISTANT_UIDS = 10_000_000;
+
+    /** Such mailboxes of an account. They must fit into one annotation. */
+    public static final int OWN_FLOORS = 32;
+
+    /**
+     * Beyond this many lives, a resync only renews UIDVALIDITY. Each takes 40 octets of a root.
+     * Those after gaps in the heartbeat do not count.
+     */
     public static final int LIVES = 100;
 
     /** Attempts to begin a life while others change the account. */

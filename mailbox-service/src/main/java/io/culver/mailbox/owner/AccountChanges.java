@@ -1,9 +1,12 @@
 package io.culver.mailbox.owner;
 
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxChanges;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.NotifyEvents;
+import io.culver.mailbox.domain.Skip;
+import io.culver.mailbox.domain.SkipMark;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.AccountNews;
@@ -58,7 +61,20 @@ public final class AccountChanges {
      * @param actor for whom the changes are
      */
     public MailboxDelta ofMailbox(MailboxId mailbox, ModSeq since, ModSeq own, Actor actor) {
-        return changes(upToDate(since), mailbox, since, own, actor);
+        LoadedAccount now = upToDate(since);
+        return isLost(now.state(), since)
+                ? new MailboxDelta.Gone()
+                : changes(now, mailbox, since, own, actor);
+    }
+
+    /**
+     * Whether a client has this mod-sequence from a time that the store has lost. Then any message
+     * may differ from what the client knows.
+     *
+     * @param current with all changes that were acknowledged
+     */
+    public boolean isLost(AccountState current, ModSeq since) {
+        return environment.gaps().isLost(current, since);
     }
 
     /**
@@ -118,6 +134,15 @@ public final class AccountChanges {
     public UidSet vanishedSince(MailboxId mailbox, ModSeq since, UidSet uids) {
         LoadedAccount now = upToDate(since);
         MailboxState state = now.state().requireMailbox(mailbox);
+        if (isLost(now.state(), since)) {
+            SkipMark mark =
+                    environment
+                            .gaps()
+                            .due(now.state())
+                            .map(Skip::mark)
+                            .orElseGet(() -> SkipMark.of(now.state()));
+            return MailboxChanges.absentBelow(mark.nextUid(now.state(), state), state, uids);
+        }
         return MailboxChanges.vanished(state, now.history(), since, uids);
     }
 
@@ -156,7 +181,8 @@ public final class AccountChanges {
     public Optional<NewContents> contentsSinceSwept(ModSeq since, ModSeq known) {
         LoadedAccount now = upToDateIfIntact(since);
         return unlessDamaged(() -> isSwept(known, now), () -> false)
-                        && now.state().lives().later().stream()
+                        && !now.state().lives().skip(since)
+                        && now.state().lives().deliberate().stream()
                                 .noneMatch(it -> it.first().isAfter(since))
                 ? Optional.of(unswept(now, since))
                 : Optional.empty();

@@ -22,8 +22,8 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  * search indexes can follow. Loads no account. Thread-safe. ADR 0084
  *
  * <p>An account's <i>last loss</i> is the number of a change. It grows when a sweep has deleted
- * mail, and when a new life begins, which may lack mail of the one before. It is zero before the
- * first.
+ * mail, and when a new life begins, which may lack mail of the one before; not after a gap in the
+ * heartbeat, as the copies of indexes go back with the store. It is zero before the first.
  */
 public final class AccountLosses {
     private static final int READS_AT_ONCE = 16;
@@ -70,7 +70,7 @@ public final class AccountLosses {
 
     static ModSeq last(CheckpointRoot root) {
         ModSeq lost = root.retained().lost();
-        List<Life> lives = root.counters().lives().later();
+        List<Life> lives = root.counters().lives().deliberate();
         return lives.isEmpty() || lost.isAfter(lives.getLast().first())
                 ? lost
                 : lives.getLast().first();

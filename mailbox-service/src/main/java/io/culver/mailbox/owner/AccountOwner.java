@@ -15,7 +15,6 @@ import io.culver.model.Actor;
 import io.culver.model.Attempt;
 import io.culver.model.EmailId;
 import io.culver.model.EntryHash;
-import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxDelta;
@@ -88,7 +87,7 @@ public final class AccountOwner {
                                 timeline.firstRead()
                                         .flatMap(it -> residents.spareIds().take(account, it)),
                         this::hasNoEmailIds,
-                        this::knownLives);
+                        this::isAbandoned);
     }
 
     public AccountId account() {
@@ -112,10 +111,11 @@ public final class AccountOwner {
         return cachedOutline().nextEmail().equals(AccountState.EMPTY.nextEmail());
     }
 
-    private Lives knownLives() {
+    /** A machine that is resumed from a snapshot still has its block, and has used it before. */
+    private boolean isAbandoned(EmailId email) {
         return known().or(() -> timeline.knownOutline().map(it -> it.outline().state()))
-                .map(AccountState::lives)
-                .orElse(Lives.FIRST);
+                .filter(it -> it.lives().precedes(email) || environment.gaps().due(it).isPresent())
+                .isPresent();
     }
 
     private void followWeight() {

@@ -7,7 +7,6 @@ import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.Attempt;
 import io.culver.model.EmailId;
-import io.culver.model.Lives;
 import io.culver.model.OpId;
 import io.culver.model.time.Clocks;
 import io.culver.storage.WritePermit;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -42,7 +42,7 @@ final class AccountRequests {
             GroupCommit groups,
             Supplier<Optional<EmailIds.Spare>> inheritance,
             BooleanSupplier hasNoEmailIds,
-            Supplier<Lives> knownLives) {
+            Predicate<EmailId> isAbandoned) {
         this.account = account;
         this.environment = environment;
         this.damaged = damaged;
@@ -52,7 +52,7 @@ final class AccountRequests {
                         it -> execute(Attempt.first(newOp()), new Actor.Owner(), it),
                         inheritance,
                         hasNoEmailIds,
-                        knownLives,
+                        isAbandoned,
                         environment.clock());
         queue = new CommitQueue(environment.executor(), this::withEmailIds, groups::commit);
     }

@@ -83,7 +83,7 @@ final class CheckpointInstaller {
         if (!head.checkpoint().equals(now.head().checkpoint())) {
             // The other node may have trimmed the entries that were to be archived here.
             timeline.update(it -> it.checkpointed(head.checkpoint(), head.floor()));
-        } else if (head.isOpen()) {
+        } else if (head.isOpen() && !now.seq().isAfter(head.seq())) { // or the store went back
             InstalledCheckpoint before = installedAt(now.head());
             install(now, before, retention(head, now.seq(), before));
         }

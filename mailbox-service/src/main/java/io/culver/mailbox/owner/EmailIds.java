@@ -4,7 +4,6 @@ import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.EmailId;
-import io.culver.model.Lives;
 import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -55,7 +55,7 @@ final class EmailIds {
     private final Function<Request, Answer> commit;
     private final Supplier<Optional<Spare>> inheritance;
     private final BooleanSupplier isNewAccount;
-    private final Supplier<Lives> lives;
+    private final Predicate<EmailId> isAbandoned;
     private final ReentrantLock lock = new ReentrantLock();
     private final Clock clock;
 
@@ -84,16 +84,15 @@ final class EmailIds {
      *     read
      * @param isNewAccount reads the log if necessary; whether the account has never reserved ids;
      *     it is often filled at once
-     * @param lives of the account, as far as they are in memory: a block may be of one that was
-     *     given up
+     * @param isAbandoned whether a life of the account that was given up may have assigned an id
      */
     EmailIds(
             Function<Request, Answer> commit,
             Supplier<Optional<Spare>> inheritance,
             BooleanSupplier isNewAccount,
-            Supplier<Lives> lives,
+            Predicate<EmailId> isAbandoned,
             Clock clock) {
-        this.lives = lives;
+        this.isAbandoned = isAbandoned;
         this.isNewAccount = isNewAccount;
         this.clock = Clocks.neverBack(clock);
         this.commit = commit;
@@ -168,12 +167,7 @@ final class EmailIds {
 
     /** Whether the present block has {@code count} unused ids, and they may still be used. */
     private boolean canAssign(int count) {
-        return unused() >= count && !isTooOld(reservedAt) && !isOfAbandonedLife(next);
-    }
-
-    /** A new life of the account skips the ids that an earlier one may have assigned. */
-    private boolean isOfAbandonedLife(long id) {
-        return lives.get().skip(new EmailId(id));
+        return unused() >= count && !isTooOld(reservedAt) && !isAbandoned.test(new EmailId(next));
     }
 
     /**

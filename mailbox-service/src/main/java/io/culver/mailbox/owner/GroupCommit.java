@@ -7,6 +7,7 @@ import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.CommitId;
 import io.culver.model.AccountId;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Origin;
 import io.culver.model.time.Clocks;
@@ -126,6 +127,12 @@ final class GroupCommit {
                     decided.answerAll();
                     return rest;
                 }
+            } else if (environment.gaps().due(base.state()).isPresent()) {
+                if (skip()) {
+                    isFresh = false;
+                    continue;
+                }
+                environment.pauseBefore(attempt);
             } else if (append(decided, group.subList(0, decided.decided()), outline)) {
                 return rest;
             } else {
@@ -136,6 +143,21 @@ final class GroupCommit {
         }
         group.forEach(it -> it.fail(MailboxLimit.LOST_RACES.refusal()));
         return List.of();
+    }
+
+    /** Skips numbers after a gap in the store's heartbeat. Returns false after a lost race. */
+    private boolean skip() {
+        Optional<SkipInstaller.Marking> marking =
+                new SkipInstaller(account, environment, timeline, checkpointer).begin();
+        if (marking.isEmpty()) {
+            return false;
+        }
+        List<PendingRequest> mark = List.of(marking.get().request());
+        DecidedGroup decided = DecidedGroup.of(account, marking.get().base(), mark, environment);
+        if (decided.changesNothing()) {
+            throw new MailException(MailError.UNAVAILABLE, "The account cannot skip its numbers");
+        }
+        return append(decided, mark, Optional.empty()) && !mark.getFirst().hasFailed();
     }
 
     /** Absent if the whole account is needed: also for a checkpoint, which bounds the log. */

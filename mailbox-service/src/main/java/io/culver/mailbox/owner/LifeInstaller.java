@@ -28,9 +28,13 @@ record LifeInstaller(
         AccountId account, OwnerEnvironment environment, Head head, InstalledCheckpoint before) {
     /** Returns false if the log no longer has the head. */
     boolean install(AccountState state, Change.LifeBegun change) {
+        return install(state, change, new OpId(environment.newId()));
+    }
+
+    boolean install(AccountState state, Change.LifeBegun change, OpId op) {
         var entry =
                 new Entry(
-                                new OpId(environment.newId()),
+                                op,
                                 new Request.RenewUidValidity(),
                                 environment.clock().instant(),
                                 new Actor.Owner(),

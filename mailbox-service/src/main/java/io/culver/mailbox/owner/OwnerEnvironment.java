@@ -41,7 +41,8 @@ public record OwnerEnvironment(
         LogBounds bounds,
         Function<AccountId, QuotaLimits> standardQuotas,
         LargestAccount largest,
-        LogReceiver receiver) {
+        LogReceiver receiver,
+        Gaps gaps) {
     public OwnerEnvironment {
         contents = guard.deleter(contents);
     }
@@ -76,11 +77,18 @@ public record OwnerEnvironment(
                 bounds,
                 _ -> standardQuota,
                 new LargestAccount(HeapShare.OF_THIS_PROCESS.heap(), metrics),
-                LogReceiver.NONE);
+                LogReceiver.NONE,
+                Gaps.NONE);
     }
 
     /** The same for a node that serves accounts. */
     public OwnerEnvironment serving(Function<AccountId, QuotaLimits> quotas, LogReceiver other) {
+        return serving(quotas, other, gaps);
+    }
+
+    /** The same, if accounts skip their numbers after gaps in the store's heartbeat. */
+    public OwnerEnvironment serving(
+            Function<AccountId, QuotaLimits> quotas, LogReceiver other, Gaps ofStore) {
 
         return new OwnerEnvironment(
                 log,
@@ -97,7 +105,8 @@ public record OwnerEnvironment(
                 bounds,
                 quotas,
                 largest,
-                other);
+                other,
+                ofStore);
     }
 
     OwnerEnvironment with(AccountLog other) {
@@ -116,7 +125,8 @@ public record OwnerEnvironment(
                 bounds,
                 standardQuotas,
                 largest,
-                receiver);
+                receiver,
+                gaps);
     }
 
     OwnerEnvironment with(SnapshotStore other) {
@@ -135,7 +145,8 @@ public record OwnerEnvironment(
                 bounds,
                 standardQuotas,
                 largest,
-                receiver);
+                receiver,
+                gaps);
     }
 
     QuotaLimits standardQuota(AccountId account) {

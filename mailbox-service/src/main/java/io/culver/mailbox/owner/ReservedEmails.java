@@ -42,7 +42,12 @@ record ReservedEmails(AccountId account, OwnerEnvironment environment) {
         List<Lives.Emails> all = new ArrayList<>();
         for (Life life : unlessDamaged(() -> lives(head), () -> Lives.FIRST).later()) {
             long first = life.skippedEmail().value();
-            all.add(new Lives.Emails(first, endFromContents(first, BackupLimits.UNUSED_EMAIL_IDS)));
+            // An account can have thousands of lives after gaps, so these cost one read each.
+            int unused =
+                    life.isAfterGap()
+                            ? RetentionLimits.SWEPT_AT_ONCE
+                            : BackupLimits.UNUSED_EMAIL_IDS;
+            all.add(new Lives.Emails(first, endFromContents(first, unused)));
         }
         return all;
     }
@@ -74,7 +79,7 @@ record ReservedEmails(AccountId account, OwnerEnvironment environment) {
         return Optional.of(oldest)
                 .filter(it ->
                         !it.seq().isAfter(past.swept())
-                                && root.counters().lives().later().isEmpty());
+                                && root.counters().lives().deliberate().isEmpty());
     }
 
     static List<EmailId> emailsBefore(long end, long first) {

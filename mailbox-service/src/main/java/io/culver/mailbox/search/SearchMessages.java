@@ -7,6 +7,7 @@ import io.culver.mailbox.domain.RelevancyCalculator;
 import io.culver.mailbox.domain.TextMatches;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.TextSearchLimits;
+import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountUse;
 import io.culver.model.Actor;
@@ -68,9 +69,12 @@ public final class SearchMessages {
      *
      * @return lazily: each mailbox is searched when the stream reaches it
      */
-    public Stream<Found> search(
-            AccountUse use, List<MailboxId> mailboxes, SearchCriteria criteria) {
-        AccountState state = owners.owner(use.account()).current();
+    public Stream<Found> search(AccountUse use, List<MailboxId> mailboxes, SearchCriteria wanted) {
+        AccountOwner owner = owners.owner(use.account());
+        AccountState state = owner.current();
+        SearchCriteria criteria =
+                wanted.replace(
+                        it -> isOfLostTime(it, owner, state) ? new SearchCriteria.All() : it);
         List<MailboxState> searched =
                 mailboxes.stream()
                         .flatMap(id -> state.mailbox(id).stream())
@@ -81,6 +85,14 @@ public final class SearchMessages {
         }
         Map<SearchCriteria, TextMatches> text = matchTexts(use, searched, criteria, state.seq());
         return searched.stream().map(mailbox -> search(mailbox, criteria, text, state.seq()));
+    }
+
+    /** Clients ask for the number after the last one that they know. */
+    private static boolean isOfLostTime(
+            SearchCriteria criteria, AccountOwner owner, AccountState state) {
+        return criteria instanceof SearchCriteria.ChangedSince(var first)
+                && first.isAfter(ModSeq.ZERO)
+                && owner.changes().isLost(state, new ModSeq(first.value() - 1));
     }
 
     private static Found search(

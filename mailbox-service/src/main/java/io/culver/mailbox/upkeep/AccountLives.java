@@ -86,7 +86,7 @@ public final class AccountLives {
 
     private boolean tryToBeginInUse(AccountId account) {
         boolean hasBegun =
-                owners.owner(account).current().lives().later().size() < LifeLimits.LIVES
+                owners.owner(account).current().lives().deliberate().size() < LifeLimits.LIVES
                         && tryToBegin(account, Optional.empty()).isPresent();
         if (hasBegun) {
             var _ = owners.owner(account).current(); // notifies its sessions

@@ -12,7 +12,6 @@ import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
-import io.culver.model.Lives;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.testkit.ManualClock;
@@ -30,8 +29,7 @@ class EmailIdsTest {
     private final ManualClock clock = new ManualClock();
     private final List<Integer> reservations = new ArrayList<>();
     private final EmailIds ids =
-            new EmailIds(
-                    this::reserve, Optional::empty, () -> this.next == 1, () -> Lives.FIRST, clock);
+            new EmailIds(this::reserve, Optional::empty, () -> this.next == 1, _ -> false, clock);
     private long next = 1;
     private long taken;
 

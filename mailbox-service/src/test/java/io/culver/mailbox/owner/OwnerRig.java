@@ -176,7 +176,8 @@ public final class OwnerRig {
                 bounds,
                 _ -> QuotaLimits.NONE,
                 new LargestAccount(processHeap, metrics),
-                LogReceiver.NONE);
+                LogReceiver.NONE,
+                Gaps.NONE);
     }
 
     public AccountRemoval removals(AccountOwners node) {

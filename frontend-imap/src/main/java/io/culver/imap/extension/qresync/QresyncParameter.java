@@ -49,7 +49,8 @@ final class QresyncParameter implements SelectParameter {
     /**
      * The state of the mailbox as the client knows it.
      *
-     * @param known the UIDs that the client knows; empty for all below UIDNEXT
+     * @param known the UIDs that the client knows; empty for all, also those from UIDNEXT on, which
+     *     a store that has gone back may have given
      */
     private record Resynchronization(
             UidValidity validity, ModSeq since, Optional<UidSet> known, SequenceMatch match)
@@ -68,19 +69,13 @@ final class QresyncParameter implements SelectParameter {
                 return;
             }
             MailboxView view = selected.view();
-            UidSet uids = known.orElseGet(() -> allBefore(status.uidNext()));
+            UidSet uids = known.orElseGet(() -> UidSet.of(new Uid(1), new Uid(Uid.MAX)));
             VanishedEarlier.send(since, uids.minus(match.unchanged(view)), selected, out);
             UidSet present = uids.intersect(view.span());
             if (!present.isEmpty()) {
                 selected.mailbox()
                         .rowsChangedSince(since, present, rows -> send(rows, selected, out));
             }
-        }
-
-        private static UidSet allBefore(Uid next) {
-            return next.value() == 1
-                    ? UidSet.EMPTY
-                    : UidSet.of(new Uid(1), new Uid(next.value() - 1));
         }
 
         private static void send(List<MessageRow> rows, State.Selected selected, Responder out) {

@@ -6,6 +6,7 @@ import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.heartbeat.Heartbeat;
 import io.culver.mailbox.limits.BackupLimits;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwner;
@@ -96,6 +97,7 @@ public final class RestoredStore {
         labels.markAsCopy();
         new StoreCopy(accounts.registry(), clock).mark();
         markHolds();
+        Heartbeat.forget(accounts.registry());
         new LostEvents(accounts.registry(), clock).record();
         AccountDeletion.forgetPositions(accounts, clock, random);
         rows.claimNames();

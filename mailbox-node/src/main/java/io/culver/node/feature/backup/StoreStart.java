@@ -1,6 +1,7 @@
 package io.culver.node.feature.backup;
 
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.mailbox.heartbeat.Heartbeat;
 import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.Store;
@@ -76,6 +77,7 @@ public record StoreStart(Store store, Executor threads, Clock clock, RandomGener
         } else {
             StoreCopy.of(store, clock).pauseSweeping();
         }
+        Heartbeat.forget(store.accounts().registry());
         new LostEvents(store.accounts().registry(), clock).record();
         RestoreMarks.Restore restore = marks.begin(clock.instant(), random);
         AccountDirectory directory = store.accounts().directory();

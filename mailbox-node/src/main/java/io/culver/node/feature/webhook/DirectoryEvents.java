@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.culver.accounts.hosting.DirectoryWatcher;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.domain.Skip;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -209,7 +210,7 @@ public final class DirectoryEvents implements DirectoryWatcher {
 
     private void settle(EventReceiver receiver, RawJson entry, boolean isMade) {
         try {
-            long floor = lost.floor(receiver);
+            long floor = Math.max(lost.floor(receiver), Skip.ofClock(node.heartbeat().gap().age()));
             synchronized (turns.get(receiver.number())) {
                 journal(receiver).settle(entry, isMade, floor);
             }

@@ -6,6 +6,7 @@ import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.SkipMark;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.Bookmark;
@@ -131,7 +132,8 @@ public final class AccountHistory {
                     || filter.until().filter(it -> !entry.time().isBefore(it)).isPresent()) {
                 return false;
             }
-            if (filter.since().filter(entry.time()::isBefore).isEmpty()) {
+            if (filter.since().filter(entry.time()::isBefore).isEmpty()
+                    && !SkipMark.isPartOfSkip(entry.change())) {
                 var at = new PastChange(before, seq, entry);
                 Line line = line(at, authors.of(at));
                 if (filter.mailbox().map(line.mailboxes::contains).orElse(true)) {

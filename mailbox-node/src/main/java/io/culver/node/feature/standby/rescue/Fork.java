@@ -87,8 +87,8 @@ record Fork(
 
     /** The entry before the first life that only one site has. */
     private static Optional<ModSeq> byLives(AccountState own, AccountState there) {
-        List<Life> one = own.lives().later();
-        List<Life> other = there.lives().later();
+        Set<Life> one = Set.copyOf(own.lives().later());
+        Set<Life> other = Set.copyOf(there.lives().later());
         return Stream.concat(one.stream(), other.stream())
                 .filter(it -> one.contains(it) != other.contains(it))
                 .map(Life::follows)
@@ -166,7 +166,13 @@ record Fork(
             return true;
         }
         long skipped = state.get().seq().equals(seq) ? NewLife.skippedUids(state.get()) : 0;
-        return mailboxes().stream().anyMatch(it -> usedUids(it) > skipped);
+        return mailboxes().stream().anyMatch(it -> usedUids(it) > skippedUids(it, skipped));
+    }
+
+    /** A mailbox that had yet to skip after a gap begins further up. */
+    private long skippedUids(MailboxState before, long byPromotion) {
+        long pending = state.orElseThrow().nextUid(before).value() - before.uidNext().value();
+        return byPromotion == 0 ? 0 : Math.max(byPromotion, pending + LifeLimits.UIDS);
     }
 
     private long usedUids(MailboxState before) {

@@ -45,7 +45,7 @@ final class LostSettings {
     /** Culver sets these for itself, or other steps handle them. */
     private static final Pattern HANDLED =
             Pattern.compile(
-                    "/(private|shared)/vendor/culver/(sieve/.*|rescue/.*|.*push-until|name-form|no-loss-notices|shared-account|support-consent)|.*/sharedseen");
+                    "/(private|shared)/vendor/culver/(sieve/.*|rescue/.*|.*push-until|name-form|no-loss-notices|shared-account|support-consent|skip)|.*/sharedseen");
 
     private final Rescue rescue;
     private final LoginName login;

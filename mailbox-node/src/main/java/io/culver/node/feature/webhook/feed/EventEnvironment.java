@@ -4,6 +4,7 @@ import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.heartbeat.Heartbeat;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
@@ -42,6 +43,7 @@ public record EventEnvironment(
         LoginHistory logins,
         Peers peers,
         StoreCopy copy,
+        Heartbeat heartbeat,
         Executor threads,
         Executor background,
         Rounds rounds,
