@@ -321,7 +321,12 @@ final class Site implements AutoCloseable {
 
     /** As the manual says: stops, replaces the store, and starts. */
     void restore(Path backup) throws IOException {
+        restore(backup, () -> {});
+    }
+
+    void restore(Path backup, Runnable whileStopped) throws IOException {
         server.close();
+        whileStopped.run();
         PrivateFiles.deleteDirectory(data.resolve("store"));
         copy(backup, data.resolve("store"));
         server = start();
