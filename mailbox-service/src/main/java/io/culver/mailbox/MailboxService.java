@@ -85,6 +85,7 @@ public final class MailboxService implements AutoCloseable {
     private final AccountService accounts;
     private final MailParts mail;
     private final GuardedServices services;
+    private volatile boolean skips;
 
     /**
      * Creates the core. No account is loaded yet.
@@ -189,14 +190,9 @@ public final class MailboxService implements AutoCloseable {
                 config.accountHeap());
     }
 
-    /** A standby never skips. Neither does a store in memory, which no snapshot can bring back. */
     private Gaps gaps(Store store) {
-        if (store.layout().get().kind() == StoreLayout.Kind.MEMORY) {
-            return Gaps.NONE;
-        }
-        heartbeat.afterGap(() -> owners.evictAll()); // they may be ahead of the store
         return new Gaps(
-                () -> copy.isHeld() ? Optional.empty() : Optional.of(heartbeat),
+                this::skippingBy,
                 (account, state) ->
                         new AccountUidls(store.uidls(), owners).keepAcrossRenewal(account, state));
     }
@@ -245,6 +241,22 @@ public final class MailboxService implements AutoCloseable {
                     Round.every(it.period(), it.name(), _ -> it.work().run())
                             .firstAfter(it.first()));
         }
+    }
+
+    /**
+     * Lets accounts skip their numbers after gaps in the heartbeat, unless the store is in memory
+     * and so has no snapshots. To be called before a node serves that will start its heartbeat.
+     */
+    public void skipAfterGaps() {
+        if (mail.store().layout().get().kind() != StoreLayout.Kind.MEMORY) {
+            heartbeat.afterGap(owners::evictAll); // they may be ahead of the store
+            skips = true;
+        }
+    }
+
+    /** The heartbeat after whose gaps numbers are skipped. A standby skips none. */
+    public Optional<Heartbeat> skippingBy() {
+        return skips && !copy.isHeld() ? Optional.of(heartbeat) : Optional.empty();
     }
 
     /** Begins to renew the store's heartbeat. To be called once. */

@@ -109,6 +109,7 @@ final class StormHost implements AutoCloseable {
                                 random,
                                 meters,
                                 TracerProvider.noop().get("test")));
+        mailboxService.skipAfterGaps();
         mailboxService.startHeartbeat();
         mailboxService.startSweeping();
         var mailboxServer =

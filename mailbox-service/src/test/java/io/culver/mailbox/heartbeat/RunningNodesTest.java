@@ -135,6 +135,7 @@ class RunningNodesTest {
                                 new SecureRandom(),
                                 new SimpleMeterRegistry(),
                                 OpenTelemetry.noop().getTracer("test"))));
+        nodes.getLast().skipAfterGaps();
         return nodes.getLast();
     }
 

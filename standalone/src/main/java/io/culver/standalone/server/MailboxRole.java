@@ -200,20 +200,23 @@ final class MailboxRole {
                             new SecureRandom());
                     // Only a start that will serve may end the rollback to older releases.
                     store.marks().raiseTo(Release.OLDEST_NEIGHBOUR);
-                    return MailboxNode.open(
-                            config,
-                            ofTopics,
-                            store,
-                            objects,
-                            search,
-                            identities,
-                            NodeEnvironment.of(
-                                    peers,
-                                    process.clock(),
-                                    process.random(),
-                                    process.meters(),
-                                    tracing.tracer()),
-                            surroundings);
+                    MailboxNode opened =
+                            MailboxNode.open(
+                                    config,
+                                    ofTopics,
+                                    store,
+                                    objects,
+                                    search,
+                                    identities,
+                                    NodeEnvironment.of(
+                                            peers,
+                                            process.clock(),
+                                            process.random(),
+                                            process.meters(),
+                                            tracing.tracer()),
+                                    surroundings);
+                    opened.core().skipAfterGaps();
+                    return opened;
                 };
         // A failure of the local disk does not pass by itself.
         return StoreKind.parse(settings.server().store()) == StoreKind.CASSANDRA

@@ -69,7 +69,7 @@ class RolledBackTest {
     }
 
     private static long number(String name, String text) {
-        Matcher found = Pattern.compile(name + " (\\d+)").matcher(text);
+        Matcher found = Pattern.compile(name + " ?(\\d+)").matcher(text);
         assertTrue(found.find(), text);
         return Long.parseLong(found.group(1));
     }
@@ -167,7 +167,6 @@ class RolledBackTest {
 
     @Test
     void afterAMereOutageClientsGetOnlyWhatIsNew() throws IOException {
-        site.must("receiver add panel");
         imap("CREATE Other", "SELECT INBOX", "COPY 1 Other", "UID SEARCH BODY first");
         Known phone = known();
         String other = imap("STATUS Other (UIDVALIDITY HIGHESTMODSEQ UIDNEXT)");
@@ -195,8 +194,20 @@ class RolledBackTest {
         List<String> lines = site.must("account history " + ADA).lines().skip(history).toList();
         assertTrue(
                 lines.stream().allMatch(it -> it.matches(".*(append|reserve).*")), lines::toString);
-        String events = site.must("event list " + ADA);
-        assertFalse(events.contains("lost"), events);
+    }
+
+    @Test
+    void eventsOfAccountsGetNoNumberTwice() throws IOException {
+        site.must("receiver add panel --kind=account");
+        Path snapshot = site.snapshot(folder.resolve("snapshot"));
+        site.must("account add bob@example.org --password=PASSWORD");
+        long lost = number("\"number\" ?:", site.must("event directory panel --json"));
+        rollBack(snapshot);
+
+        site.must("account add cy@example.org --password=PASSWORD");
+
+        String later = site.must("event directory panel --since=" + lost);
+        assertTrue(later.contains("cy@example.org"), later);
     }
 
     @Test

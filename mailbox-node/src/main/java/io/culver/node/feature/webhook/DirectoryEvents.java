@@ -210,7 +210,8 @@ public final class DirectoryEvents implements DirectoryWatcher {
 
     private void settle(EventReceiver receiver, RawJson entry, boolean isMade) {
         try {
-            long floor = Math.max(lost.floor(receiver), Skip.ofClock(node.heartbeat().gap().age()));
+            long gap = node.heartbeat().get().map(it -> it.gap().age()).orElse(0L);
+            long floor = Math.max(lost.floor(receiver), Skip.ofClock(gap));
             synchronized (turns.get(receiver.number())) {
                 journal(receiver).settle(entry, isMade, floor);
             }

@@ -72,7 +72,7 @@ public record WebhookTopic(
                         core.accounts().loginHistory(),
                         node.peers(),
                         core.copy(),
-                        core.heartbeat(),
+                        core::skippingBy,
                         core.threads(),
                         node.background(),
                         node.rounds(),

@@ -2,6 +2,7 @@ package io.culver.node.feature.webhook;
 
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.store.Store;
@@ -100,6 +101,30 @@ class NoEventLostTest {
     @Proof
     void noneOfManyEventsIsLost() throws Exception {
         run(ProofSize.of(30, 100), ProofSize.of(2, 5));
+    }
+
+    @Test
+    void aSkipAfterAnOutageRepeatsNoEventAndReportsNoLoss() throws Exception {
+        try (Store store = open();
+                var node = new EventNode(store, clock)) {
+            node.service.skipAfterGaps();
+            AccountId ada = node.add("ada@example.org");
+            node.addCalled("called", "example.org", server.start());
+            node.deliver(ada, "before");
+            awaitCalled(1);
+
+            clock.advance(Duration.ofMinutes(30));
+            node.deliver(ada, "after");
+            awaitCalled(2);
+
+            node.awaitNoBacklog("called", "example.org");
+            List<Event> events = called.of(ada);
+            assertEquals(
+                    List.of(EventKind.ARRIVED, EventKind.ARRIVED),
+                    events.stream().map(Event::kind).toList());
+            assertTrue(events.getLast().message().orElseThrow().uid() > 1800);
+            assertEquals(0, called.repeated);
+        }
     }
 
     private void run(int accountCount, int roundsInAPhase) throws Exception {

@@ -20,7 +20,9 @@ import io.culver.node.feature.webhook.position.SharedPositions;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -43,7 +45,7 @@ public record EventEnvironment(
         LoginHistory logins,
         Peers peers,
         StoreCopy copy,
-        Heartbeat heartbeat,
+        Supplier<Optional<Heartbeat>> heartbeat,
         Executor threads,
         Executor background,
         Rounds rounds,

@@ -1,0 +1,134 @@
+package io.culver.perf.sites;
+
+import io.culver.mailbox.limits.HeartbeatLimits;
+import io.culver.perf.server.CqlProxy;
+import io.culver.perf.server.CqlTraffic;
+import io.culver.perf.server.CulverBuild;
+import io.culver.perf.server.SiteProcess;
+import io.culver.perf.server.StoreSetting;
+import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.cassandra.CommitLogSync;
+import io.culver.testkit.cassandra.NodeSetting;
+import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.net.LmtpClient;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * {@code perf/outage}: what deliveries cost on Cassandra after a restart, and after a gap in the
+ * store's heartbeat.
+ */
+public final class OutageProgram {
+    private static final byte[] MESSAGE =
+            "Subject: harbour\r\n\r\nThe ferry leaves at nine.\r\n"
+                    .getBytes(StandardCharsets.US_ASCII);
+
+    private final SiteProcess site;
+    private final CqlProxy proxy;
+    private final List<String> accounts;
+
+    private OutageProgram(SiteProcess site, CqlProxy proxy, int count) {
+        this.site = site;
+        this.proxy = proxy;
+        accounts = IntStream.range(0, count).mapToObj(it -> "user" + it).toList();
+    }
+
+    /**
+     * Measures.
+     *
+     * @param arguments the root of the project, an empty directory, and maybe the number of
+     *     accounts and that of the messages in each
+     */
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        int accounts = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 1000;
+        int messages = arguments.length > 3 ? Integer.parseInt(arguments[3]) : 4096;
+        CulverBuild build = CulverBuild.of(Path.of(arguments[0]));
+        System.out.print(measure(build, Path.of(arguments[1]), accounts, messages));
+    }
+
+    static String measure(CulverBuild build, Path directory, int accounts, int messages)
+            throws IOException, InterruptedException {
+        try (CassandraNode cassandra =
+                        CassandraNode.start(NodeSetting.ofLongLife(CommitLogSync.BATCH));
+                CqlProxy proxy = CqlProxy.before(cassandra.contactPoint());
+                var site =
+                        new SiteProcess(
+                                build,
+                                directory,
+                                new StoreSetting.Cassandra(
+                                        proxy.address(), cassandra.datacenter(), "outage"),
+                                Map.of("culver.mailbox.swept-accounts-per-second", 0))) {
+            var program = new OutageProgram(site, proxy, accounts);
+            program.fill(messages);
+            return program.after("a restart", Duration.ZERO)
+                    + program.after("an outage", HeartbeatLimits.GAP);
+        }
+    }
+
+    /** Doubles INBOX until it has so many messages. The last delivery stores the outline. */
+    private void fill(int messages) throws IOException, InterruptedException {
+        site.addAccounts(accounts);
+        var _ = deliverToAll();
+        for (String account : accounts) {
+            try (ImapClient client = site.logIn(account)) {
+                client.command("SELECT INBOX").orThrow();
+                for (int count = 1; count < messages; count *= 2) {
+                    client.command("COPY 1:* INBOX").orThrow();
+                }
+            }
+        }
+        site.kill();
+        site.start();
+        var _ = deliverToAll();
+    }
+
+    private String after(String what, Duration stop) throws IOException, InterruptedException {
+        site.kill();
+        Thread.sleep(stop);
+        site.start();
+        String first = deliverToAll();
+        String later = deliverToAll();
+        if (hasSkipped() != stop.isPositive()) {
+            throw new IllegalStateException("the UIDs are not those after " + what);
+        }
+        return "- after %s, an account's first delivery: %s\n- its second: %s\n"
+                .formatted(what, first, later);
+    }
+
+    private boolean hasSkipped() throws IOException {
+        try (ImapClient client = site.logIn(accounts.getFirst())) {
+            return client.command("STATUS INBOX (UIDNEXT)").orThrow().untagged().stream()
+                    .anyMatch(it -> it.text().matches(".*UIDNEXT \\d{8,}.*"));
+        }
+    }
+
+    private String deliverToAll() throws IOException {
+        CqlTraffic before = proxy.traffic();
+        Duration processor = site.processorTime();
+        long begin = System.nanoTime();
+        try (var client = new LmtpClient(site.lmtp())) {
+            client.greet();
+            for (String account : accounts) {
+                String reply = client.deliver(account, MESSAGE);
+                if (!reply.startsWith("250")) {
+                    throw new IOException(reply);
+                }
+            }
+        }
+        double count = accounts.size();
+        CqlTraffic traffic = proxy.traffic().since(before);
+        return String.format(
+                Locale.ROOT,
+                "%.1f statements, %.0f ms, %.0f ms of Culver's processor time (in all: %s)",
+                (traffic.total().statements() - traffic.ofNodes().statements()) / count,
+                (System.nanoTime() - begin) / 1e6 / count,
+                site.processorTime().minus(processor).toMillis() / count,
+                traffic.text());
+    }
+}
