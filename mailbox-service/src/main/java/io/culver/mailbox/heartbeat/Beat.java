@@ -20,6 +20,8 @@ import java.util.Optional;
  * @param gap the age after the last gap; zero if there was none
  */
 record Beat(long count, long time, long age, long countedUpTo, long gap) {
+    static final Beat FORGOTTEN = new Beat(0, 0, 0, 0, 0);
+
     static Beat first(Instant now) {
         long age = Duration.between(LifeLimits.EPOCH, now).toSeconds();
         return new Beat(

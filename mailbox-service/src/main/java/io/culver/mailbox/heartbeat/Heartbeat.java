@@ -114,10 +114,15 @@ public final class Heartbeat {
     }
 
     /**
-     * Deletes the row of a restored store that no node uses: all accounts get new numbers anyway.
+     * Lets the heartbeat of a restored store that no node uses begin anew, without a gap: all
+     * accounts get new numbers anyway.
      */
     public static void forget(Registry registry) {
-        registry.find(SECTION, NAME).ifPresent(registry::delete);
+        Optional<Registry.Row> row = registry.find(SECTION, NAME);
+        if (row.isPresent()) {
+            Octets value = StoredClocks.addTo(Beat.FORGOTTEN.encode(), StoredClocks.in(row.get()));
+            var _ = registry.replace(row.get(), value);
+        }
     }
 
     /** Renews the row, unless another node has just done so. Fails if the store does. */
@@ -216,6 +221,9 @@ public final class Heartbeat {
         Beat beat = stored.get();
         if (seen.filter(it -> it.count() > beat.count()).isPresent()) {
             return afterGap(seen, now); // the store has gone back under this node
+        }
+        if (beat.equals(Beat.FORGOTTEN)) {
+            return Beat.first(now);
         }
         if (isJustRenewed) {
             return beat;

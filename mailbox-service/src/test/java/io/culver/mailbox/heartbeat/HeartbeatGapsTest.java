@@ -97,6 +97,17 @@ class HeartbeatGapsTest {
     }
 
     @Test
+    void theAgeOfABackupIsNoGap() {
+        node.renew();
+        Heartbeat.forget(rows);
+        clock.advance(YEAR);
+
+        assertEquals(0, gapAtStart());
+        clock.advance(TEN_MINUTES);
+        assertEquals(YEAR.plus(TEN_MINUTES).toSeconds(), gapAtStart());
+    }
+
+    @Test
     void readsNothingForACommitWhileTheRoundRuns() {
         run(TEN_MINUTES, node);
         int before = rows.reads;

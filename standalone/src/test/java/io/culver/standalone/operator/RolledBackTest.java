@@ -201,7 +201,7 @@ class RolledBackTest {
         site.must("receiver add panel --kind=account");
         Path snapshot = site.snapshot(folder.resolve("snapshot"));
         site.must("account add bob@example.org --password=PASSWORD");
-        long lost = number("\"number\" ?:", site.must("event directory panel --json"));
+        long lost = number("\"number\":", site.must("event directory panel"));
         rollBack(snapshot);
 
         site.must("account add cy@example.org --password=PASSWORD");
