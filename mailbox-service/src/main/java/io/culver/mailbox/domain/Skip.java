@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * Decides the numbers that an account skips after a gap in the store's heartbeat. A pure function.
- * ADR 0122
+ * ADR 0121
  *
  * <p>It skips one UID for each second since its last skip, and no fixed number on top. So two skips
  * add up to one over the same time, and the latest start from a snapshot is above all earlier ones,

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * The annotation that says how an account has skipped its UIDs after the last gap in the store's
- * heartbeat. A mailbox skips with its next message, so its other messages do not change. ADR 0122
+ * heartbeat. A mailbox skips with its next message, so its other messages do not change. ADR 0121
  *
  * @param gap the store's age after that gap
  * @param lives how many the account had then

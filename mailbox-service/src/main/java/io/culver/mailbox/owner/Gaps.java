@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Compares accounts with the last gap in the store's heartbeat. Thread-safe. ADR 0122
+ * Compares accounts with the last gap in the store's heartbeat. Thread-safe. ADR 0121
  *
  * @param heartbeat absent while no account may skip
  * @param beforeRenewal gets an account of which a mailbox is about to get a new UIDVALIDITY

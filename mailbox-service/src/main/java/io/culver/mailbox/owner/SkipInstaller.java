@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** Writes the first entry of a {@link Skip}, and returns the request for the second. ADR 0122 */
+/** Writes the first entry of a {@link Skip}, and returns the request for the second. ADR 0121 */
 record SkipInstaller(
         AccountId account,
         OwnerEnvironment environment,
