@@ -52,6 +52,7 @@ class ThreadsTest {
                             "DamagedFiles",
                             "DiskCleaner",
                             "NodeProbes",
+                            "Reopening",
                             "RocksGuard",
                             "SlowCluster",
                             "UnsupportedNodes",

@@ -1,5 +1,6 @@
 package io.culver.lmtp;
 
+import io.culver.file.FailedWrites;
 import io.culver.lmtp.filter.SieveFilter;
 import io.culver.lmtp.grpc.GrpcMailStore;
 import io.culver.lmtp.limits.LmtpLimits;
@@ -15,6 +16,7 @@ import io.culver.proto.client.Calls;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.dialogue.RuleStreams;
 import io.culver.proto.routing.Nodes;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -69,6 +71,7 @@ public final class LmtpFrontend implements AutoCloseable {
                         config.hostName(),
                         config.maxMessage(),
                         config.directory(),
+                        spoolFailures(meters),
                         new Semaphore(LmtpLimits.ALL_IN_MEMORY),
                         config.proxies(),
                         store,
@@ -84,6 +87,14 @@ public final class LmtpFrontend implements AutoCloseable {
             close();
             throw inUse;
         }
+    }
+
+    private static FailedWrites spoolFailures(MeterRegistry meters) {
+        var failures = new FailedWrites();
+        Gauge.builder(FailedWrites.METRIC, failures::gauge)
+                .tag(FailedWrites.PART, "spool")
+                .register(meters);
+        return failures;
     }
 
     /** Where the server listens. */

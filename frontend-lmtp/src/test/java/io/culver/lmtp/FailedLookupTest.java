@@ -2,6 +2,7 @@ package io.culver.lmtp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.culver.file.FailedWrites;
 import io.culver.lmtp.filter.RedirectSender;
 import io.culver.lmtp.filter.SieveFilter;
 import io.culver.lmtp.limits.LmtpLimits;
@@ -205,6 +206,7 @@ class FailedLookupTest {
                             "mail",
                             DataSize.ofMebibytes(1),
                             folder,
+                            new FailedWrites(),
                             new Semaphore(0),
                             List.of(),
                             store,

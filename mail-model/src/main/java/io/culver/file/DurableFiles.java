@@ -2,6 +2,8 @@ package io.culver.file;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -18,10 +20,27 @@ public final class DurableFiles {
         try (FileChannel channel = FileChannel.open(path)) {
             channel.force(true);
         } catch (IOException e) {
-            // Some file systems, such as Windows shares, cannot sync a directory.
-            if (!Files.isDirectory(path)) {
+            if (!Files.isDirectory(path) || !isImpossible(e)) {
                 throw e;
             }
+        }
+    }
+
+    /**
+     * Some file systems, such as Windows shares, cannot sync a directory; nor can a user who may
+     * not list it. Java has only the error's text, in the machine's language. So it is compared
+     * with that for a device, which cannot be synced either.
+     */
+    private static boolean isImpossible(IOException failure) {
+        String error = String.valueOf(failure.getMessage());
+        if (failure instanceof AccessDeniedException || error.endsWith("not supported")) {
+            return true;
+        }
+        try (FileChannel device = FileChannel.open(Path.of("/dev/null"))) {
+            device.force(true);
+            return false;
+        } catch (IOException e) {
+            return error.equals(e.getMessage()) && !(e instanceof FileSystemException);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.culver.search;
 
+import io.culver.file.FailedWrites;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.proto.ErrorInterceptor;
@@ -223,6 +224,9 @@ public final class SearchService implements AutoCloseable {
     }
 
     private void register() {
+        Gauge.builder(FailedWrites.METRIC, indexes.failures()::gauge)
+                .tag(FailedWrites.PART, "index")
+                .register(meters);
         Gauge.builder("search_open_indexes", indexes, OpenIndexes::count).register(meters);
         Gauge.builder("search_open_indexes_heap_bytes", indexes, OpenIndexes::heap)
                 .register(meters);

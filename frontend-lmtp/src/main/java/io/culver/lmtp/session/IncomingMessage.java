@@ -1,5 +1,6 @@
 package io.culver.lmtp.session;
 
+import io.culver.file.FailedWrites;
 import io.culver.file.PrivateFiles;
 import io.culver.file.Volume;
 import io.culver.lmtp.limits.LmtpLimits;
@@ -33,6 +34,7 @@ final class IncomingMessage implements Content, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(IncomingMessage.class);
 
     private final Path directory;
+    private final FailedWrites failures;
     private final Semaphore memory;
     private final DataSize max;
     private final MessageDigest digest = Sha256.create();
@@ -49,7 +51,8 @@ final class IncomingMessage implements Content, AutoCloseable {
      * @param memory has a permit for each octet that all messages may have in memory
      * @param max the largest message that is accepted
      */
-    IncomingMessage(Path directory, Semaphore memory, DataSize max) {
+    IncomingMessage(Path directory, FailedWrites failures, Semaphore memory, DataSize max) {
+        this.failures = failures;
         this.memory = memory;
         this.directory = directory;
         this.max = max;
@@ -91,6 +94,7 @@ final class IncomingMessage implements Content, AutoCloseable {
                 target.write(octets);
             }
         } catch (IOException e) {
+            failures.note();
             log.atWarn()
                     .addKeyValue("directory", directory)
                     .addKeyValue("reason", e.toString())

@@ -306,7 +306,8 @@ public final class LmtpSession {
     }
 
     private IncomingMessage newMessage() {
-        return new IncomingMessage(context.directory(), context.memory(), context.maxMessage());
+        return new IncomingMessage(
+                context.directory(), context.failures(), context.memory(), context.maxMessage());
     }
 
     /** The octets follow the command even if it is refused. RFC 3030 §2 */

@@ -1,5 +1,6 @@
 package io.culver.lmtp.session;
 
+import io.culver.file.FailedWrites;
 import io.culver.lmtp.store.MailStore;
 import io.culver.model.DataSize;
 import io.culver.model.Network;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
  * @param server the name that this server gives itself
  * @param maxMessage the largest message that is accepted
  * @param directory for messages that do not fit in memory
+ * @param failures of the files in that directory
  * @param memory has a permit for each octet of messages that may be in memory
  * @param proxies networks whose clients may report other clients by XCLIENT
  * @param ids supplies unique ids
@@ -25,6 +27,7 @@ public record SessionContext(
         String server,
         DataSize maxMessage,
         Path directory,
+        FailedWrites failures,
         Semaphore memory,
         List<Network> proxies,
         MailStore store,

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.culver.file.FailedWrites;
 import io.culver.file.PrivateFiles;
 import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.protocol.RefusedException;
@@ -23,7 +24,7 @@ class IncomingMessageTest {
     private final Semaphore memory = new Semaphore(2 * LmtpLimits.IN_MEMORY);
 
     private IncomingMessage begin(Path directory) {
-        return new IncomingMessage(directory, memory, DataSize.ofMebibytes(1));
+        return new IncomingMessage(directory, new FailedWrites(), memory, DataSize.ofMebibytes(1));
     }
 
     @Test

@@ -85,7 +85,8 @@ final class IndexSlot {
         return isDiscarded || index == null || hasFailed();
     }
 
-    private boolean hasFailed() {
+    /** Whether its writer has closed itself, as it does when it cannot write. */
+    boolean hasFailed() {
         AccountIndex open = index;
         return open != null && !open.isOpen();
     }

@@ -1,6 +1,7 @@
 package io.culver.search.index;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.culver.file.FailedWrites;
 import io.culver.file.Volume;
 import io.culver.model.AccountId;
 import io.culver.model.Cause;
@@ -57,6 +58,7 @@ public final class OpenIndexes implements AutoCloseable {
      */
     private final Set<AccountId> trusted = ConcurrentHashMap.newKeySet();
 
+    private final FailedWrites failures = new FailedWrites();
     private boolean isClosed;
 
     /** Opens the indexes of this disk only. */
@@ -84,6 +86,10 @@ public final class OpenIndexes implements AutoCloseable {
         return settings;
     }
 
+    public FailedWrites failures() {
+        return failures;
+    }
+
     /**
      * Returns an account's index, which is created if there is none. Blocks while the index is
      * downloaded or being closed, and while a discarded one is still in use. Must not be called on
@@ -93,7 +99,11 @@ public final class OpenIndexes implements AutoCloseable {
         IndexSlot slot = enter(account, true).orElseThrow();
         try {
             return new Lease(slot, slot.open(settings, source, this::makeRoom, merges));
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (IOException e) {
+            failures.note();
+            leave(slot);
+            throw e;
+        } catch (RuntimeException | Error e) {
             leave(slot);
             throw e;
         }
@@ -287,6 +297,7 @@ public final class OpenIndexes implements AutoCloseable {
                     lease.index().commit();
                 }
             } catch (IOException e) {
+                failures.note();
                 // The writer closed itself; the next borrower opens the last commit.
                 log.atWarn()
                         .addKeyValue("account", account)
@@ -386,6 +397,9 @@ public final class OpenIndexes implements AutoCloseable {
     /** Closes a retired slot, and wakes those that wait for its account. */
     private void close(IndexSlot slot) {
         try {
+            if (slot.hasFailed()) {
+                failures.note();
+            }
             slot.close(settings);
         } finally {
             lock.lock();

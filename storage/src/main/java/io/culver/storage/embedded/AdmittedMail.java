@@ -18,6 +18,7 @@ public final class AdmittedMail {
     private final DiskRoom room;
     private final DiskCleaner cleaner;
     private final RocksGuard guard;
+    private volatile long refusedOctets;
     private volatile long logged = System.nanoTime() - BETWEEN_ERRORS.toNanos();
 
     AdmittedMail(DiskRoom room, DiskCleaner cleaner, RocksGuard guard) {
@@ -33,8 +34,18 @@ public final class AdmittedMail {
 
     public void requireRoom(long octets) {
         if (!hasRoom(octets)) {
+            refusedOctets = octets;
             throw refusal();
         }
+    }
+
+    /** Whether there is no room for new mail, or still none for what was refused last. */
+    boolean isFull() {
+        boolean isFull = !hasRoom(refusedOctets);
+        if (!isFull) {
+            refusedOctets = 0;
+        }
+        return isFull;
     }
 
     /** Whether new mail is refused, or soon will be. */

@@ -1,35 +1,30 @@
 package io.culver.storage.embedded;
 
+import io.culver.file.FailedWrites;
 import io.culver.file.Volume;
 import io.culver.model.DataSize;
 import io.culver.model.MailException;
 import io.culver.storage.FileScrub;
+import io.culver.storage.WriteCondition;
 import io.culver.storage.WritePermit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.rocksdb.Checkpoint;
-import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.FlushOptions;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
-import org.rocksdb.WriteBatch;
-import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The RocksDB database of an embedded store. All column families share one write-ahead log, which
- * is written in order: so a synchronous write makes all earlier writes durable, too. Thread-safe.
+ * is written in order: so a synchronous write makes all earlier writes durable, too. After a failed
+ * write, it is {@linkplain Reopening opened again}. Thread-safe.
  */
 public final class Database implements AutoCloseable {
     /**
@@ -44,22 +39,12 @@ public final class Database implements AutoCloseable {
         T read(byte[] key, byte[] value);
     }
 
-    /** The key of a row that no table has. */
-    private static final byte[] NO_ROW = {0};
-
     private static final Logger log = LoggerFactory.getLogger(Database.class);
 
-    private final RocksOptions tuning;
-    private final RocksDB rocks;
-    private final List<ColumnFamilyHandle> handles;
-    private final Map<ColumnFamily, ColumnFamilyHandle> families =
-            new EnumMap<>(ColumnFamily.class);
-    private final WriteOptions synced = new WriteOptions().setSync(true);
-    private final WriteOptions unsynced = new WriteOptions().setSync(false);
-    private final LastSync lastSync;
+    private final Rocks rocks;
     private final RocksGuard guard;
-    private final boolean areTablesGapless;
-
+    private final RocksWriter writer;
+    private final Reopening reopening;
     private final WriteQueue writes;
     private final RowReads reads;
     private final DiskCleaner cleaner;
@@ -68,73 +53,27 @@ public final class Database implements AutoCloseable {
     private final AdmittedMail admitted;
     private final ScrubSchedule scrub;
 
-    private Database(
-            RocksOptions tuning,
-            RocksDB rocks,
-            List<ColumnFamilyHandle> handles,
-            EmbeddedConfig config,
-            LastSync lastSync) {
-
-        this.lastSync = lastSync;
-        this.tuning = tuning;
+    private Database(Rocks rocks, EmbeddedConfig config, LastSync lastSync) {
         this.rocks = rocks;
-        this.handles = handles;
-        int next = 0;
-        for (ColumnFamily family : ColumnFamily.values()) {
-            families.put(family, handles.get(next++));
-        }
         files = DataDirectory.database(config.directory());
         var damaged = new DamagedFiles(files, this::liveFiles);
         guard = new RocksGuard(damaged);
 
-        room = new DiskRoom(rocks, handles, Volume.of(files));
-        cleaner = new DiskCleaner(rocks, families, room, guard);
+        room = new DiskRoom(rocks, Volume.of(files));
+        cleaner = new DiskCleaner(rocks, room, guard);
         admitted = new AdmittedMail(room, cleaner, guard);
-        long latest = rocks.getLatestSequenceNumber();
-        areTablesGapless =
-                latest == lastSync.number() || (!tuning.sizes().keepsLog() && closeGap());
-        writes = new WriteQueue(families, this::write);
-        reads = new RowReads(rocks, families, writes, guard);
+        writer = new RocksWriter(rocks, lastSync);
+        reopening = new Reopening(rocks, guard, writer, files);
+        writes = new WriteQueue(reopening);
+        reads = new RowReads(rocks, writes, guard);
         var live = new LiveFiles(rocks, files, damaged);
         scrub =
                 new ScrubSchedule(
                         config,
                         cleaner,
                         guard,
-                        () -> new Scrub(rocks, families, live, room, this::touch));
-    }
-
-    /** Gives the next flush something to write, in the smallest family. */
-    private void touch() {
-        write(batch -> batch.delete(ColumnFamily.INDEX, NO_ROW));
-    }
-
-    private void write(WriteBatch changes, boolean isSynced) throws RocksDBException {
-        rocks.write(isSynced ? synced : unsynced, changes);
-        if (isSynced && areTablesGapless) {
-            lastSync.advance(rocks.getLatestSequenceNumber());
-        }
-    }
-
-    /**
-     * Makes the tables know the latest number. Earlier versions deleted empty ranges, whose numbers
-     * reach no table; an {@link Inspection} would take them for lost changes.
-     */
-    private boolean closeGap() {
-        try {
-            rocks.delete(NO_ROW);
-            flush();
-            return true;
-        } catch (RocksDBException e) {
-            log.atDebug().setCause(e).log("Syncs are not noted until the next start");
-            return false;
-        }
-    }
-
-    private void flush() throws RocksDBException {
-        try (var flush = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
-            rocks.flush(flush, handles);
-        }
+                        this::isStopped,
+                        () -> new Scrub(rocks, live, room, () -> write(RocksWriter.NO_CHANGE)));
     }
 
     /**
@@ -142,17 +81,29 @@ public final class Database implements AutoCloseable {
      *
      * @param lastSync closed with the database
      */
-    static Database open(EmbeddedConfig config, LastSync lastSync) {
-        Path files = DataDirectory.database(config.directory());
-        var tuning = new RocksOptions(config);
-        List<ColumnFamilyHandle> handles = new ArrayList<>();
+    static Database open(EmbeddedConfig config, LastSync lastSync) throws IOException {
+        var rocks = new Rocks(config);
         try {
-            var rocks =
-                    RocksDB.open(tuning.database(), files.toString(), tuning.families(), handles);
-            return new Database(tuning, rocks, handles, config, lastSync);
+            rocks.open(lastSync.number());
         } catch (RocksDBException e) {
-            tuning.close();
             throw RocksFailures.ofOpening(config.directory(), e);
+        }
+        return new Database(rocks, config, lastSync);
+    }
+
+    private boolean isStopped() {
+        return reopening.stoppedBy().isPresent();
+    }
+
+    /** Writes nothing. */
+    public WriteCondition condition() {
+        try {
+            FailedWrites failures = reopening.failures();
+            Optional<String> stoppedBy = reopening.stoppedBy().map(RocksFailures::error);
+            boolean isFull = stoppedBy.isEmpty() && admitted.isFull();
+            return new WriteCondition(stoppedBy, isFull, failures.isRecent());
+        } catch (MailException closed) {
+            return new WriteCondition(Optional.ofNullable(closed.getMessage()), false, false);
         }
     }
 
@@ -240,9 +191,11 @@ public final class Database implements AutoCloseable {
             permit.noteWrite();
             guard.writeSucceeded();
         } catch (CompletionException e) {
-            throw e.getCause() instanceof RocksDBException failure
-                    ? guard.refused(failure, refusal)
-                    : e;
+            throw switch (e.getCause()) {
+                case RocksDBException failure -> guard.refused(failure, refusal);
+                case MailException stopped -> stopped;
+                case null, default -> e;
+            };
         }
     }
 
@@ -297,7 +250,7 @@ public final class Database implements AutoCloseable {
     void copyTo(Path files) throws IOException {
         Optional<RocksDBException> failure =
                 guard.read(() -> {
-                    try (var copy = Checkpoint.create(rocks)) {
+                    try (var copy = Checkpoint.create(rocks.db())) {
                         copy.createCheckpoint(files.toString());
                         return Optional.empty();
                     } catch (RocksDBException e) { // mostly of the other disk, not of the store
@@ -312,7 +265,7 @@ public final class Database implements AutoCloseable {
     /** Empty once the database is closed. */
     private List<String> liveFiles() {
         try {
-            return guard.readHere(() -> rocks.getLiveFiles(false).files);
+            return guard.readHere(() -> rocks.db().getLiveFiles(false).files);
         } catch (MailException _) {
             return List.of();
         }
@@ -322,6 +275,7 @@ public final class Database implements AutoCloseable {
     public void close() {
         if (guard.ifOpen(cleaner::cancel)) {
             writes.close();
+            reopening.close();
             guard.close(this::release);
         }
     }
@@ -329,20 +283,16 @@ public final class Database implements AutoCloseable {
     private void release() {
         cleaner.close();
         emptyLog();
-        handles.forEach(ColumnFamilyHandle::close);
         rocks.close();
-        synced.close();
-        unsynced.close();
         reads.close();
-        tuning.close();
-        lastSync.close();
+        writer.close();
     }
 
     /** Damage in a table costs a block; in the log, all that follows it. */
     private void emptyLog() {
         try {
-            if (room.allowsFlush()) {
-                flush();
+            if (!isStopped() && room.allowsFlush()) {
+                writer.flush();
             }
         } catch (RocksDBException e) {
             log.atDebug().setCause(e).log("Write-ahead log not emptied; the next start reads it");

@@ -1,11 +1,9 @@
 package io.culver.storage.embedded;
 
 import java.util.concurrent.atomic.AtomicLong;
-import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.MutableColumnFamilyOptions;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -35,8 +33,8 @@ final class DeletedValues implements AutoCloseable {
     /** A larger part is rewritten at once if otherwise more rounds than this were needed. */
     private static final int ROUNDS = 32;
 
-    private final RocksDB rocks;
-    private final ColumnFamilyHandle family;
+    private final Rocks rocks;
+    private final ColumnFamily family;
     private final DiskRoom room;
     private final AtomicLong rows = new AtomicLong();
     private final CompactRangeOptions everything =
@@ -44,7 +42,7 @@ final class DeletedValues implements AutoCloseable {
                     .setExclusiveManualCompaction(false)
                     .setBottommostLevelCompaction(BottommostLevelCompaction.kForce);
 
-    DeletedValues(RocksDB rocks, ColumnFamilyHandle family, DiskRoom room) {
+    DeletedValues(Rocks rocks, ColumnFamily family, DiskRoom room) {
         this.rocks = rocks;
         this.family = family;
         this.room = room;
@@ -74,7 +72,7 @@ final class DeletedValues implements AutoCloseable {
 
     /** Flushes the write buffers first, those of all column families. */
     private void compact() throws RocksDBException {
-        rocks.compactRange(family, null, null, everything);
+        rocks.db().compactRange(rocks.family(family), null, null, everything);
     }
 
     /** The share of the blob files to be rewritten next, beginning with the oldest; 0 if none. */
@@ -97,18 +95,19 @@ final class DeletedValues implements AutoCloseable {
     }
 
     /** Lets compactions rewrite this share of the blob files, beginning with the oldest. */
-    static void setCollection(RocksDB rocks, ColumnFamilyHandle family, boolean isOn, double part)
+    static void setCollection(Rocks rocks, ColumnFamily family, boolean isOn, double part)
             throws RocksDBException {
-        rocks.setOptions(
-                family,
-                MutableColumnFamilyOptions.builder()
-                        .setEnableBlobGarbageCollection(isOn)
-                        .setBlobGarbageCollectionAgeCutoff(part)
-                        .build());
+        rocks.db()
+                .setOptions(
+                        rocks.family(family),
+                        MutableColumnFamilyOptions.builder()
+                                .setEnableBlobGarbageCollection(isOn)
+                                .setBlobGarbageCollectionAgeCutoff(part)
+                                .build());
     }
 
     private long property(String name) throws RocksDBException {
-        return rocks.getLongProperty(family, name);
+        return rocks.db().getLongProperty(rocks.family(family), name);
     }
 
     /** Ends {@link #free}, which fails then. */

@@ -11,9 +11,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import org.rocksdb.ColumnFamilyHandle;
+import java.util.function.BooleanSupplier;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,8 +36,7 @@ final class DiskCleaner {
      */
     private static final Duration SCRUB_WATCH = Duration.ofMillis(20);
 
-    private final RocksDB rocks;
-    private final Map<ColumnFamily, ColumnFamilyHandle> families;
+    private final Rocks rocks;
     private final DiskRoom room;
     private final RocksGuard guard;
     private final ScheduledThreadPoolExecutor thread =
@@ -59,18 +57,14 @@ final class DiskCleaner {
 
     private long pauseAfterFailure = LEAST_PAUSE.toNanos();
 
-    DiskCleaner(
-            RocksDB rocks,
-            Map<ColumnFamily, ColumnFamilyHandle> families,
-            DiskRoom room,
-            RocksGuard guard) {
+    DiskCleaner(Rocks rocks, DiskRoom room, RocksGuard guard) {
         this.rocks = rocks;
-        this.families = families;
         this.room = room;
         this.guard = guard;
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        families.forEach((family, handle) ->
-                deletedValues.put(family, new DeletedValues(rocks, handle, room)));
+        for (ColumnFamily family : ColumnFamily.values()) {
+            deletedValues.put(family, new DeletedValues(rocks, family, room));
+        }
     }
 
     /** Counts deleted rows, and begins to free their room once there are enough. */
@@ -140,7 +134,7 @@ final class DiskCleaner {
         } else if (room.unflushed() > DeletedValues.OCTETS_MIN) {
             // Until a flush, mail counts twice: in the log and in the write buffers.
             try (var flush = new FlushOptions().setWaitForFlush(true)) {
-                rocks.flush(flush, families.values().stream().toList());
+                rocks.db().flush(flush, rocks.families());
             }
         }
     }
@@ -166,14 +160,14 @@ final class DiskCleaner {
     }
 
     /**
-     * Runs a scrub and waits for it. Cancels it if the disk gets short of room, or the store
-     * closes.
+     * Runs a scrub and waits for it. Cancels it if the disk gets short of room, or the store closes
+     * or has to be opened again.
      */
-    void run(Scrub scrub) {
+    void run(Scrub scrub, BooleanSupplier isStopped) {
         var ended = CompletableFuture.runAsync(() -> runWhileOpen(scrub), thread);
         try {
             while (!ended.isDone()) {
-                if (thread.isShutdown() || scrub.lacksRoom()) {
+                if (thread.isShutdown() || scrub.lacksRoom() || isStopped.getAsBoolean()) {
                     scrub.cancel();
                 }
                 LockSupport.parkNanos(SCRUB_WATCH.toNanos());

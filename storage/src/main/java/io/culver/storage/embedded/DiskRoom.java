@@ -2,11 +2,9 @@ package io.culver.storage.embedded;
 
 import io.culver.file.Volume;
 import java.time.Duration;
-import java.util.List;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -27,15 +25,13 @@ final class DiskRoom {
     /** Measuring the store visits all its files. */
     private static final Duration SIZE_AGE = Duration.ofSeconds(10);
 
-    private final RocksDB rocks;
-    private final List<ColumnFamilyHandle> families;
+    private final Rocks rocks;
     private final Volume volume;
     private volatile long storeSize;
     private volatile long measured = System.nanoTime() - SIZE_AGE.toNanos();
 
-    DiskRoom(RocksDB rocks, List<ColumnFamilyHandle> families, Volume volume) {
+    DiskRoom(Rocks rocks, Volume volume) {
         this.rocks = rocks;
-        this.families = families;
         this.volume = volume;
     }
 
@@ -55,7 +51,8 @@ final class DiskRoom {
      */
     boolean has(long octets) throws RocksDBException {
         long reserve = reserve();
-        long overdue = rocks.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes");
+        long overdue =
+                rocks.db().getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes");
         return free() - unflushed() - Math.min(overdue, reserve) - octets >= reserve;
     }
 
@@ -78,15 +75,15 @@ final class DiskRoom {
         long now = System.nanoTime();
         if (now - measured >= SIZE_AGE.toNanos()) {
             storeSize =
-                    rocks.getAggregatedLongProperty("rocksdb.live-sst-files-size")
-                            + rocks.getAggregatedLongProperty("rocksdb.live-blob-file-size");
+                    rocks.db().getAggregatedLongProperty("rocksdb.live-sst-files-size")
+                            + rocks.db().getAggregatedLongProperty("rocksdb.live-blob-file-size");
             measured = now;
         }
         return Math.max(volume.reserve(), storeSize / STORE_SHARE);
     }
 
     long unflushed() throws RocksDBException {
-        return rocks.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
+        return rocks.db().getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
     }
 
     /** After a flush that does not fit, RocksDB refuses all writes, and so all deletions. */
@@ -99,8 +96,8 @@ final class DiskRoom {
     private long undeletedInBuffers() {
         long octets = 0;
         try (var buffers = new ReadOptions().setReadTier(ReadTier.MEMTABLE_TIER)) {
-            for (ColumnFamilyHandle family : families) {
-                try (RocksIterator rows = rocks.newIterator(family, buffers)) {
+            for (ColumnFamilyHandle family : rocks.families()) {
+                try (RocksIterator rows = rocks.db().newIterator(family, buffers)) {
                     for (rows.seekToFirst(); rows.isValid(); rows.next()) {
                         octets += rows.key().length + rows.value().length;
                     }

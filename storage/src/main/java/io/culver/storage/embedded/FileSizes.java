@@ -1,6 +1,5 @@
 package io.culver.storage.embedded;
 
-import io.culver.file.DurableFiles;
 import io.culver.file.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,13 +29,17 @@ record FileSizes(long table, long writeBuffers, long compaction, boolean keepsLo
     /** Up to ten new tables are compacted with the four of the next level. */
     private static final int TABLES_IN_RESERVE = 16;
 
-    /** Syncs a log that is kept, because later changes build on it. */
     static FileSizes of(EmbeddedConfig config) {
         try {
             return measure(config);
         } catch (IOException e) {
             throw DataDirectory.unusable(config.directory(), e);
         }
+    }
+
+    /** For a database that writes nothing. */
+    static FileSizes forReading(EmbeddedConfig config) {
+        return new FileSizes(TABLE_MAX, config.writeBuffers().octets(), COMPACTION_MAX, false);
     }
 
     private static FileSizes measure(EmbeddedConfig config) throws IOException {
@@ -60,9 +63,6 @@ record FileSizes(long table, long writeBuffers, long compaction, boolean keepsLo
                     table < TABLE_MAX ? Math.min(table, buffers) : buffers,
                     compaction,
                     false);
-        }
-        for (Path log : logs) {
-            DurableFiles.sync(log);
         }
         return new FileSizes(table, buffers + 2 * logged, compaction, true);
     }

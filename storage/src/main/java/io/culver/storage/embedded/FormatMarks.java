@@ -17,6 +17,9 @@ public final class FormatMarks implements StoreMarks, NeedsBucket {
     private final Path directory;
     private final Succession succession;
 
+    /** Whether the last write has failed: the file may have its content, but not on the disk. */
+    private boolean isDoubtful;
+
     public FormatMarks(Path directory) {
         this.directory = directory;
         succession = new Succession(Optional.of(new NoteFiles(directory)));
@@ -88,8 +91,10 @@ public final class FormatMarks implements StoreMarks, NeedsBucket {
         StoreFormat before = format();
         StoreFormat after = change.apply(before);
         try {
-            if (!after.equals(before)) {
+            if (isDoubtful || !after.equals(before)) {
+                isDoubtful = true;
                 after.write(directory);
+                isDoubtful = false;
             }
         } catch (IOException e) {
             throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be written");

@@ -9,22 +9,21 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.rocksdb.LiveFileMetaData;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
  * The tables and blob files of an open database. A compaction may delete any of them at any time.
  */
-record LiveFiles(RocksDB rocks, Path directory, DamagedFiles damaged) {
+record LiveFiles(Rocks rocks, Path directory, DamagedFiles damaged) {
     List<Path> all() throws RocksDBException {
-        return rocks.getLiveFiles(false).files.stream()
+        return rocks.db().getLiveFiles(false).files.stream()
                 .filter(it -> it.endsWith(".sst") || it.endsWith(".blob"))
                 .map(this::path)
                 .toList();
     }
 
     private Stream<LiveFileMetaData> tables(ColumnFamily family) {
-        return rocks.getLiveFilesMetaData().stream()
+        return rocks.db().getLiveFilesMetaData().stream()
                 .filter(it -> Arrays.equals(it.columnFamilyName(), family.storedName()));
     }
 
@@ -39,7 +38,7 @@ record LiveFiles(RocksDB rocks, Path directory, DamagedFiles damaged) {
     /** The blob files of a family, oldest first. */
     List<Path> blobs(ColumnFamily family) throws RocksDBException, IOException {
         List<Path> blobs = new ArrayList<>();
-        for (String name : rocks.getLiveFiles(false).files) {
+        for (String name : rocks.db().getLiveFiles(false).files) {
             try {
                 if (name.endsWith(".blob") && BlobFile.isOf(family, path(name))) {
                     blobs.add(path(name));

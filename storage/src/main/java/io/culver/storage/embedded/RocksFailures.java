@@ -66,6 +66,11 @@ final class RocksFailures {
         }
     }
 
+    /** The last part of a failure's text, which is the system's own, such as "I/O error". */
+    static String error(String text) {
+        return text.substring(text.lastIndexOf(':') + 1).strip();
+    }
+
     static boolean isDamage(Status status) {
         return status.getCode() == Status.Code.Corruption;
     }

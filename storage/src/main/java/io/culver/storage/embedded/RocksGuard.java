@@ -1,6 +1,8 @@
 package io.culver.storage.embedded;
 
 import io.culver.model.MailException;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -8,6 +10,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -26,6 +29,14 @@ final class RocksGuard {
     interface Call<T> {
         T run() throws RocksDBException;
     }
+
+    @FunctionalInterface
+    interface Upkeep {
+        void run() throws IOException, RocksDBException;
+    }
+
+    /** How long {@link #alone} waits for running calls. New calls wait meanwhile. */
+    private static final Duration ALONE_PATIENCE = Duration.ofMillis(500);
 
     /**
      * Threads for reads from the disk: a virtual thread would block its carrier meanwhile, and a
@@ -120,6 +131,28 @@ final class RocksGuard {
             return true;
         } finally {
             use.readLock().unlock();
+        }
+    }
+
+    /**
+     * Runs an action while no call does, unless a long one is running or the database is closed.
+     * Returns whether it ran.
+     */
+    boolean alone(Upkeep action) throws IOException, RocksDBException {
+        try {
+            if (!use.writeLock().tryLock(ALONE_PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {
+                return false;
+            }
+        } catch (InterruptedException _) {
+            throw MailException.interrupted();
+        }
+        try {
+            if (!isClosed) {
+                action.run();
+            }
+            return !isClosed;
+        } finally {
+            use.writeLock().unlock();
         }
     }
 

@@ -75,7 +75,11 @@ final class RocksOptions implements AutoCloseable {
     private final DBOptions options;
 
     RocksOptions(EmbeddedConfig config) {
-        sizes = FileSizes.of(config);
+        this(config, FileSizes.of(config));
+    }
+
+    RocksOptions(EmbeddedConfig config, FileSizes sizes) {
+        this.sizes = sizes;
         RocksDB.loadLibrary();
         cache = own(new LRUCache(config.blockCache().octets()));
         options =

@@ -5,12 +5,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
@@ -23,8 +20,7 @@ final class RowReads {
     /** RocksDB has no code for this. */
     private static final String NEEDS_BLOB_FILE = "Cannot read blob";
 
-    private final RocksDB rocks;
-    private final Map<ColumnFamily, ColumnFamilyHandle> families;
+    private final Rocks rocks;
     private final WriteQueue writes;
     private final RocksGuard guard;
     private final ReadOptions memoryOnly = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
@@ -33,13 +29,8 @@ final class RowReads {
     private final ReadOptions unchecked =
             new ReadOptions().setVerifyChecksums(false).setFillCache(false);
 
-    RowReads(
-            RocksDB rocks,
-            Map<ColumnFamily, ColumnFamilyHandle> families,
-            WriteQueue writes,
-            RocksGuard guard) {
+    RowReads(Rocks rocks, WriteQueue writes, RocksGuard guard) {
         this.rocks = rocks;
-        this.families = families;
         this.writes = writes;
         this.guard = guard;
     }
@@ -47,7 +38,7 @@ final class RowReads {
     Optional<byte[]> get(ColumnFamily family, byte[] key) {
         Cached cached = cached(family, key);
         return cached.mayBeOnDisk
-                ? guard.read(() -> Optional.ofNullable(rocks.get(families.get(family), key)))
+                ? guard.read(() -> Optional.ofNullable(rocks.db().get(rocks.family(family), key)))
                 : cached.value;
     }
 
@@ -59,7 +50,7 @@ final class RowReads {
         }
         return guard.readBriefly(() -> {
             try {
-                return Optional.ofNullable(rocks.get(families.get(family), unchecked, key));
+                return Optional.ofNullable(rocks.db().get(rocks.family(family), unchecked, key));
             } catch (RocksDBException _) {
                 return Optional.empty(); // the checked read reports it
             }
@@ -79,8 +70,8 @@ final class RowReads {
         }
         Iterator<byte[]> stored = Collections.emptyIterator();
         if (!others.isEmpty()) {
-            var handles = Collections.nCopies(others.size(), families.get(family));
-            stored = guard.read(() -> rocks.multiGetAsList(handles, others)).iterator();
+            var handles = Collections.nCopies(others.size(), rocks.family(family));
+            stored = guard.read(() -> rocks.db().multiGetAsList(handles, others)).iterator();
         }
         List<Optional<byte[]>> values = new ArrayList<>(keys.size());
         for (Cached it : cached) {
@@ -106,7 +97,7 @@ final class RowReads {
         }
         return guard.readHere(() -> {
             try {
-                byte[] value = rocks.get(families.get(family), memoryOnly, key);
+                byte[] value = rocks.db().get(rocks.family(family), memoryOnly, key);
                 // An empty value can also mean that the index of a table is on the disk.
                 return value != null && value.length == 0
                         ? carried
@@ -173,7 +164,7 @@ final class RowReads {
                                 // Closing an iterator may delete files.
                                 .setBackgroundPurgeOnIteratorCleanup(
                                         tier == ReadTier.BLOCK_CACHE_TIER);
-                RocksIterator at = rocks.newIterator(families.get(range.family), options)) {
+                RocksIterator at = rocks.db().newIterator(rocks.family(range.family), options)) {
             List<T> rows = new ArrayList<>();
             long octets = 0;
             at.seek(range.from);

@@ -5,14 +5,11 @@ import io.culver.model.MailException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.MutableDBOptions;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -31,8 +28,7 @@ final class Scrub implements AutoCloseable {
 
     private static final int MANIFEST_GROWTH_PERCENT = 500;
 
-    private final RocksDB rocks;
-    private final Map<ColumnFamily, ColumnFamilyHandle> families;
+    private final Rocks rocks;
     private final LiveFiles files;
     private final DiskRoom room;
     private final Runnable touch;
@@ -51,14 +47,8 @@ final class Scrub implements AutoCloseable {
      *
      * @param touch writes a change without effect
      */
-    Scrub(
-            RocksDB rocks,
-            Map<ColumnFamily, ColumnFamilyHandle> families,
-            LiveFiles files,
-            DiskRoom room,
-            Runnable touch) {
+    Scrub(Rocks rocks, LiveFiles files, DiskRoom room, Runnable touch) {
         this.rocks = rocks;
-        this.families = families;
         this.files = files;
         this.room = room;
         this.touch = touch;
@@ -71,11 +61,11 @@ final class Scrub implements AutoCloseable {
             requireRoom();
             requireSoundFiles();
             flush();
-            for (var family : families.entrySet()) {
-                if (!files.areCompact(family.getKey())) {
-                    compact(family.getValue());
+            for (ColumnFamily family : ColumnFamily.values()) {
+                if (!files.areCompact(family)) {
+                    compact(family);
                 }
-                rewriteBlobs(family.getKey(), family.getValue());
+                rewriteBlobs(family);
             }
             renewManifest();
         } catch (RocksDBException | IOException e) {
@@ -108,13 +98,12 @@ final class Scrub implements AutoCloseable {
     }
 
     /** RocksDB can rewrite only the oldest blob files, so all before a dead value are rewritten. */
-    private void rewriteBlobs(ColumnFamily family, ColumnFamilyHandle handle)
-            throws RocksDBException, IOException {
-        if (!hasDeadBlobs(handle)) {
+    private void rewriteBlobs(ColumnFamily family) throws RocksDBException, IOException {
+        if (!hasDeadBlobs(family)) {
             return;
         }
         Set<Path> old = Set.copyOf(files.blobs(family));
-        for (int steps = STEPS; hasDeadBlobs(handle); steps--) {
+        for (int steps = STEPS; hasDeadBlobs(family); steps--) {
             List<Path> all = files.blobs(family);
             List<Path> left = all.stream().filter(old::contains).toList();
             if (left.isEmpty()) {
@@ -126,17 +115,20 @@ final class Scrub implements AutoCloseable {
                 throw noRoom();
             }
             double share = Math.min(1, (count + 0.01) / all.size()); // RocksDB rounds down
-            DeletedValues.setCollection(rocks, handle, true, share);
+            DeletedValues.setCollection(rocks, family, true, share);
             try {
-                compact(handle);
+                compact(family);
             } finally {
-                DeletedValues.setCollection(rocks, handle, false, share);
+                DeletedValues.setCollection(rocks, family, false, share);
             }
         }
     }
 
-    private boolean hasDeadBlobs(ColumnFamilyHandle family) throws RocksDBException {
-        return rocks.getLongProperty(family, "rocksdb.live-blob-file-garbage-size") > 0;
+    private boolean hasDeadBlobs(ColumnFamily family) throws RocksDBException {
+        return rocks.db()
+                        .getLongProperty(
+                                rocks.family(family), "rocksdb.live-blob-file-garbage-size")
+                > 0;
     }
 
     /** How many of the first files have no more than these octets together. */
@@ -151,14 +143,14 @@ final class Scrub implements AutoCloseable {
         return files.size();
     }
 
-    private void compact(ColumnFamilyHandle family) throws RocksDBException {
-        rocks.compactRange(family, null, null, everything);
+    private void compact(ColumnFamily family) throws RocksDBException {
+        rocks.db().compactRange(rocks.family(family), null, null, everything);
     }
 
     /** Also replaces the write-ahead log. */
     private void flush() throws RocksDBException {
         try (var flush = new FlushOptions().setWaitForFlush(true)) {
-            rocks.flush(flush, List.copyOf(families.values()));
+            rocks.db().flush(flush, rocks.families());
         }
     }
 
@@ -181,7 +173,7 @@ final class Scrub implements AutoCloseable {
             var constructor =
                     MutableDBOptions.class.getDeclaredConstructor(String[].class, String[].class);
             constructor.setAccessible(true);
-            rocks.setDBOptions(constructor.newInstance(names, values));
+            rocks.db().setDBOptions(constructor.newInstance(names, values));
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("RocksDB's options have changed", e);
         }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,14 +25,20 @@ final class ScrubSchedule implements FileScrub {
     private final Duration interval;
     private final DiskCleaner cleaner;
     private final RocksGuard guard;
+    private final BooleanSupplier isStopped;
     private final Supplier<Scrub> scrubs;
 
     ScrubSchedule(
-            EmbeddedConfig config, DiskCleaner cleaner, RocksGuard guard, Supplier<Scrub> scrubs) {
+            EmbeddedConfig config,
+            DiskCleaner cleaner,
+            RocksGuard guard,
+            BooleanSupplier isStopped,
+            Supplier<Scrub> scrubs) {
         this.mark = config.directory().resolve("SCRUBBED");
         this.interval = config.scrubInterval();
         this.cleaner = cleaner;
         this.guard = guard;
+        this.isStopped = isStopped;
         this.scrubs = scrubs;
     }
 
@@ -50,7 +57,7 @@ final class ScrubSchedule implements FileScrub {
         }
         log.atInfo().log("Scrubbing the store's files of deleted data");
         try (Scrub scrub = scrubs.get()) {
-            cleaner.run(scrub);
+            cleaner.run(scrub, isStopped);
         }
         guard.ifOpen(() -> note(now));
         log.atInfo().addKeyValue("deleted_before", now).log("Store's files are scrubbed");

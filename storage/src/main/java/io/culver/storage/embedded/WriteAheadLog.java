@@ -2,7 +2,9 @@ package io.culver.storage.embedded;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,15 +16,63 @@ import java.util.List;
  * @param last the number of the last change before any unreadable record; zero if there is none
  */
 record WriteAheadLog(RecordFile file, long first, long last) {
+    private static final String NAME = "[0-9]+\\.log";
+
+    private static final int PIECE = 64 << 10;
+
     /** The files in the directory of a database, oldest first. */
     static List<WriteAheadLog> readAll(Path files) throws IOException {
         List<WriteAheadLog> logs = new ArrayList<>();
-        for (Path path : DataDirectory.numbered(files, "[0-9]+\\.log")) {
+        for (Path path : DataDirectory.numbered(files, NAME)) {
             var numbers = new Numbers();
             RecordFile file = RecordFile.read(path, numbers::add);
             logs.add(new WriteAheadLog(file, numbers.first, numbers.last));
         }
         return logs;
+    }
+
+    /**
+     * Removes all that follows the change with this number, also what is unreadable. Begins with
+     * the newest log, so that an interruption leaves no gap between logs.
+     */
+    static void cutAfter(Path files, long number) throws IOException {
+        for (Path path : DataDirectory.numbered(files, NAME).reversed()) {
+            RecordFile file = RecordFile.read(path, it -> beginsBy(it, number));
+            if (file.readable() < file.size()) {
+                try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
+                    channel.truncate(file.readable());
+                }
+            }
+        }
+    }
+
+    private static boolean beginsBy(ByteBuffer batch, long number) {
+        return batch.remaining() >= RecordFile.BEGINNING && batch.getLong() <= number;
+    }
+
+    /**
+     * Makes the logs durable. A sync alone would not do: after one that has failed, the system
+     * takes the pages for written, and reports success. So what follows the last sync is written
+     * again.
+     *
+     * @param synced the number of a change that is on the disk
+     */
+    static void rewriteAfter(Path files, long synced) throws IOException {
+        for (Path path : DataDirectory.numbered(files, NAME)) {
+            rewrite(path, synced);
+        }
+    }
+
+    private static void rewrite(Path path, long synced) throws IOException {
+        long at = RecordFile.read(path, it -> beginsBy(it, synced)).readable();
+        try (FileChannel file =
+                FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            ByteBuffer piece = ByteBuffer.allocate(PIECE);
+            while (file.read(piece.clear(), at) > 0) {
+                at += file.write(piece.flip(), at);
+            }
+            file.force(true);
+        }
     }
 
     boolean hasRecords() {

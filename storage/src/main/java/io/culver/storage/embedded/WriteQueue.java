@@ -16,9 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteBatch;
 
 /**
  * The writes of a database in the order in which they began. One thread writes all that wait as one
@@ -46,7 +44,6 @@ final class WriteQueue implements AutoCloseable {
     /** Octets of all carried rows. */
     private static final int CARRIED_OCTETS = 8 << 20;
 
-    private final Map<ColumnFamily, ColumnFamilyHandle> families;
     private final Writer writer;
     private final ExecutorService thread =
             Executors.newSingleThreadExecutor(
@@ -62,15 +59,14 @@ final class WriteQueue implements AutoCloseable {
     private boolean isRunning;
     private boolean isClosed;
 
-    WriteQueue(Map<ColumnFamily, ColumnFamilyHandle> families, Writer writer) {
-        this.families = families;
+    WriteQueue(Writer writer) {
         this.writer = writer;
     }
 
-    /** Writes a batch to RocksDB. */
+    /** Writes batches to RocksDB atomically. May refuse them by a {@link MailException}. */
     @FunctionalInterface
     interface Writer {
-        void write(WriteBatch changes, boolean isSynced) throws RocksDBException;
+        void write(List<Batch> batches, boolean isSynced) throws RocksDBException;
     }
 
     /**
@@ -96,7 +92,7 @@ final class WriteQueue implements AutoCloseable {
      *
      * @param isSynced whether it and all earlier writes must be durable
      * @return fails with a {@link RocksDBException} if the batch, or an earlier row, could not be
-     *     written
+     *     written; with a {@link MailException} if that was not tried
      */
     CompletableFuture<Boolean> write(Batch batch, boolean isSynced) {
         var write = new Write(batch, isSynced, 0, () -> true, new CompletableFuture<>());
@@ -198,25 +194,28 @@ final class WriteQueue implements AutoCloseable {
         List<Write> group = new ArrayList<>();
         Exception failure = null;
         boolean isWritten = false;
-        try (var changes = new WriteBatch()) {
+        try {
+            List<Batch> batches = new ArrayList<>();
+            long octets = 0;
             boolean isSynced = false;
             boolean isAwaited = false;
             // With at least one caller, so that a full disk does not delay the answer for ever.
-            while (!isAwaited || changes.getDataSize() < BATCH_OCTETS) {
+            while (!isAwaited || octets < BATCH_OCTETS) {
                 Write next = take();
                 if (next == null) {
                     break;
                 }
                 group.add(next);
                 if (next.isNeeded.getAsBoolean()) {
-                    next.batch.addTo(changes, families);
+                    batches.add(next.batch);
+                    octets += next.batch.octets();
                 }
                 isSynced |= next.isSynced;
                 isAwaited |= next.isAwaited();
             }
-            writer.write(changes, isSynced);
+            writer.write(batches, isSynced);
             isWritten = true;
-        } catch (RocksDBException e) {
+        } catch (RocksDBException | MailException e) {
             failure = e;
         } finally {
             if (isWritten) {

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -43,9 +42,7 @@ class WriteQueueTest {
     @BeforeEach
     void open(@TempDir Path directory) throws RocksDBException {
         rocks = RocksDB.open(directory.toString());
-        queue =
-                new WriteQueue(
-                        Map.of(ColumnFamily.CHUNK, rocks.getDefaultColumnFamily()), this::write);
+        queue = new WriteQueue(this::write);
     }
 
     @AfterEach
@@ -55,7 +52,7 @@ class WriteQueueTest {
         rocks.close();
     }
 
-    private void write(WriteBatch changes, boolean isSynced) throws RocksDBException {
+    private void write(List<Batch> group, boolean isSynced) throws RocksDBException {
         try {
             mayWrite.await();
         } catch (InterruptedException e) {
@@ -64,10 +61,14 @@ class WriteQueueTest {
         if (isDiskFull.get()) {
             throw new RocksDBException("full");
         }
-        try (var options = new WriteOptions()) {
+        try (var options = new WriteOptions();
+                var changes = new WriteBatch()) {
+            for (Batch batch : group) {
+                batch.addTo(changes, _ -> rocks.getDefaultColumnFamily());
+            }
             rocks.write(options, changes);
+            batches.add(isSynced ? -changes.count() : changes.count());
         }
-        batches.add(isSynced ? -changes.count() : changes.count());
     }
 
     private boolean carry(byte... key) {

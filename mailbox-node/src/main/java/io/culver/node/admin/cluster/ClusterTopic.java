@@ -118,6 +118,7 @@ public record ClusterTopic(
         var check =
                 new HealthCheck(
                         symptoms,
+                        DiskSymptoms.of(core.mail().store().disk().writes(), core.node().meters()),
                         new StoreWatch(probe, core.threads(), clock),
                         () -> objects.flatMap(ObjectCommands::trouble).isPresent(),
                         isStandby,

@@ -43,6 +43,7 @@ public final class HealthCheck {
     private final Supplier<StoreLayout> layout;
     private final BooleanSupplier isBucketPaused;
     private final Symptoms symptoms;
+    private final DiskSymptoms disk;
     private final BooleanSupplier isStandby;
     private final Clock clock;
 
@@ -50,12 +51,14 @@ public final class HealthCheck {
 
     HealthCheck(
             Symptoms symptoms,
+            DiskSymptoms disk,
             StoreWatch store,
             BooleanSupplier isBucketPaused,
             BooleanSupplier isStandby,
             Clock clock) {
         this.symptoms = symptoms;
         this.process = symptoms.process();
+        this.disk = disk;
         this.store = store;
         this.layout = symptoms.layout();
         this.isStandby = isStandby;
@@ -124,8 +127,9 @@ public final class HealthCheck {
                                 || (hasTooOld && it.part().equals("mailbox")))
                 .forEach(faults::add);
         faults.sort(Comparator.comparing(it -> !isOutage(it)));
-        List<Symptom> found = symptoms.find();
         List<StoreRisk> risks = layout.get().risks();
+        List<Symptom> found = new ArrayList<>(disk.find());
+        found.addAll(symptoms.find());
         return new Health(
                 verdict(faults, found.isEmpty() && risks.isEmpty(), isDoubtful && !hasTooOld),
                 faults,

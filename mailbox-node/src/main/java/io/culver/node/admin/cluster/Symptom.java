@@ -8,11 +8,12 @@ import java.util.Optional;
  * A part that is there, but slow or wrong.
  *
  * @param part {@code mailbox}, {@code search}, {@code cassandra}, {@code store}, {@code bucket},
- *     {@code ldap}, {@code relay}, {@code webhook}, {@code key} or {@code front-end}
+ *     {@code ldap}, {@code relay}, {@code webhook}, {@code key}, {@code front-end}, {@code spool}
+ *     or {@code index}
  * @param name of the node, bucket, receiver or process, or the setting and fingerprint of a key;
  *     empty for the other parts
  * @param millis the delay, or how far the clock is ahead; otherwise 0
- * @param by a process that avoids the node
+ * @param by a process that avoids the node, or the error for which the store cannot write
  * @param passedOver whether the answering node sends it no work
  */
 public record Symptom(
@@ -25,7 +26,10 @@ public record Symptom(
         AVOIDED,
         CLOCK,
         FAILING,
-        MISSING
+        MISSING,
+        READ_ONLY,
+        FULL,
+        FAILED_WRITE
     }
 
     static Symptom of(Kind kind, String part, String name, Duration time, boolean passedOver) {
@@ -56,6 +60,12 @@ public record Symptom(
                     case AVOIDED -> "not reached or passed over by " + by.orElse("");
                     case FAILING -> "has failed in the last minute";
                     case MISSING -> "the store needs it, but a mailbox node lacks it";
+                    case READ_ONLY ->
+                            "cannot write ("
+                                    + by.orElse("")
+                                    + "); changes fail, and new mail waits";
+                    case FULL -> "its disk is full; new mail waits";
+                    case FAILED_WRITE -> "a write has failed in the last minute";
                     case CLOCK -> "its clock is " + time() + (millis > 0 ? " ahead" : " behind");
                 };
         return subject() + ": " + state + (passedOver ? "; passed over" : "");

@@ -2,6 +2,7 @@ package io.culver.node.admin.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.handover.Roster;
 import io.culver.model.Version;
@@ -11,9 +12,11 @@ import io.culver.node.frame.api.Surroundings;
 import io.culver.proto.routing.Nodes;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.StoreRisk;
+import io.culver.storage.WriteCondition;
 import io.culver.testkit.ManualClock;
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +39,8 @@ class HealthCheckTest {
     private final Nodes one = Nodes.one(channel);
     private final AtomicBoolean responds = new AtomicBoolean(true);
     private final List<StoreRisk> risks = new ArrayList<>();
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private WriteCondition writes = WriteCondition.SOUND;
     private final Surroundings process =
             new Surroundings(
                     Path.of(""),
@@ -46,6 +51,7 @@ class HealthCheckTest {
     private final HealthCheck check =
             new HealthCheck(
                     new Symptoms(process, this::layout, List::of, () -> false, List::of, List::of),
+                    DiskSymptoms.of(() -> writes, meters),
                     new StoreWatch(responds::get, Runnable::run, clock),
                     () -> false,
                     () -> false,
@@ -78,6 +84,32 @@ class HealthCheckTest {
         assertEquals(
                 List.of(faults), health.faults().stream().map(Health.Shortfall::line).toList());
         assertEquals(verdict, health.verdict());
+    }
+
+    @Test
+    void namesWhatCannotBeWrittenAndStaysReady() {
+        writes = new WriteCondition(Optional.of("Disk quota exceeded"), false, true);
+        assertDegraded(
+                "store: cannot write (Disk quota exceeded); changes fail, and new mail waits");
+        assertEquals(0, meters.get("culver_store_accepts_mail").gauge().value());
+
+        writes = new WriteCondition(Optional.empty(), true, false);
+        assertDegraded("store: its disk is full; new mail waits");
+        assertEquals(0, meters.get("culver_store_accepts_mail").gauge().value());
+
+        writes = new WriteCondition(Optional.empty(), false, true);
+        assertDegraded("store: a write has failed in the last minute");
+        assertEquals(1, meters.get("culver_store_accepts_mail").gauge().value());
+
+        writes = WriteCondition.SOUND;
+        assertSays(Verdict.OK);
+    }
+
+    private void assertDegraded(String symptom) {
+        Health health = check.now();
+        assertEquals(Verdict.DEGRADED, health.verdict());
+        assertEquals(List.of(symptom), health.symptoms().stream().map(Symptom::line).toList());
+        assertTrue(check.isReady(Optional.empty()));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.ProbeService;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.routing.StoreCondition;
+import io.culver.storage.WriteCondition;
 import io.culver.testkit.ManualClock;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.ManagedChannel;
@@ -25,6 +26,7 @@ import io.grpc.StatusOr;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.inprocess.InProcessSocketAddress;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.net.URI;
@@ -162,6 +164,7 @@ class SymptomsTest {
                         List::of);
         return new HealthCheck(
                 symptoms,
+                DiskSymptoms.of(() -> WriteCondition.SOUND, new SimpleMeterRegistry()),
                 new StoreWatch(() -> true, Runnable::run, clock),
                 () -> false,
                 () -> isStandby,

@@ -64,7 +64,8 @@ public final class EmbeddedStore {
                         new Disk(
                                 () -> database.freeNow(ColumnFamily.CHUNK),
                                 Optional.of(database.scrub()),
-                                Optional.empty()),
+                                Optional.empty(),
+                                database::condition),
                         new EmbeddedBackup(database, marks),
                         recovery,
                         Optional.empty(),
