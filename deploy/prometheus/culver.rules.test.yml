@@ -117,6 +117,28 @@ tests:
             exp_annotations:
               summary: More than a tenth of the calls at a fail
               runbook: docs/operating/repair.md#store-unavailable
+  - name: writes that keep failing are noticed, a single failure is not
+    interval: 1m
+    input_series:
+      - {series: 'culver_store_accepts_mail{instance="a"}', values: '1x4 0 1x4 0x10'}
+      - {series: 'culver_writes_failing{instance="a", part="spool"}', values: '0x4 1 0x4 1x10'}
+    alert_rule_test:
+      - {alertname: CulverStoreTakesNoMail, eval_time: 6m, exp_alerts: []}
+      - {alertname: CulverWritesFail, eval_time: 10m, exp_alerts: []}
+      - alertname: CulverStoreTakesNoMail
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: "The store of a cannot write, or its disk is full: run 'culver cluster check'"
+              runbook: docs/operating/repair.md#failed-writes
+      - alertname: CulverWritesFail
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, part: spool}
+            exp_annotations:
+              summary: Writes of the spool keep failing at a
+              runbook: docs/operating/repair.md#failed-writes
   - name: a disk is nearly full with less than a tenth or 200 MB left
     interval: 1m
     input_series:

@@ -188,6 +188,22 @@ groups:
         annotations:
           summary: "More than a tenth of the calls at {{ $labels.instance }} fail"
           runbook: docs/operating/repair.md#store-unavailable
+      - alert: CulverStoreTakesNoMail
+        expr: >-
+          culver_store_accepts_mail == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The store of {{ $labels.instance }} cannot write, or its disk is full: run 'culver cluster check'"
+          runbook: docs/operating/repair.md#failed-writes
+      - alert: CulverWritesFail
+        expr: >-
+          culver_writes_failing > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Writes of the {{ $labels.part }} keep failing at {{ $labels.instance }}"
+          runbook: docs/operating/repair.md#failed-writes
       - alert: CulverStoreSlow
         expr: >-
           sum by (instance) (rate(culver_limit_hits_total{limit="slow-store"}[2m])) > 0

@@ -95,7 +95,7 @@ public final class CulverProcess implements AutoCloseable {
         return ClassArchive.command(options);
     }
 
-    private static CulverProcess launch(ProcessBuilder program) throws IOException {
+    static CulverProcess launch(ProcessBuilder program) throws IOException {
         if (!ProofSize.isFull()) {
             program.environment().put("CULVER_WARM_UP", "false"); // it only changes times
         }
