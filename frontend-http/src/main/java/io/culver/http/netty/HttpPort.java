@@ -1,5 +1,6 @@
 package io.culver.http.netty;
 
+import io.culver.file.FileHandles;
 import io.culver.http.web.HttpLimits;
 import io.culver.http.web.Site;
 import io.culver.model.HeapShare;
@@ -70,11 +71,17 @@ public final class HttpPort implements AutoCloseable {
     }
 
     /**
-     * Starts to listen.
+     * Starts to listen, with the file handles of the API and the console.
      *
      * @throws ServerStartupException if the address cannot be used
      */
     public HttpPort(ApplicationContext context, Config config, Site site) {
+        this(context, config, site, FileHandles.OF_THIS_PROCESS.http());
+    }
+
+    /** The same with other handles. */
+    public HttpPort(
+            ApplicationContext context, Config config, Site site, FileHandles.Share handles) {
         var settings =
                 new NettyHttpServerConfiguration(context.getBean(ApplicationConfiguration.class));
         settings.setHost(config.address().getAddress().getHostAddress());
@@ -85,6 +92,7 @@ public final class HttpPort implements AutoCloseable {
         settings.setIdleTimeout(IDLE);
         connections = new HttpConnections(config, site);
         server = context.getBean(NettyEmbeddedServerFactory.class).build(settings);
+        HandleGate.set(server, handles);
         server.register(connections);
         address = new InetSocketAddress(config.address().getAddress(), server.start().getPort());
     }

@@ -1,5 +1,6 @@
 package io.culver.imap.admission;
 
+import io.culver.file.FileHandles;
 import io.culver.imap.limits.ClientLimit;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
@@ -14,6 +15,7 @@ import java.util.Optional;
 /** Limits the connections and login attempts of one front end. Thread-safe. */
 public final class AdmissionControl {
 
+    private final FileHandles.Share handles = FileHandles.OF_THIS_PROCESS.clients();
     private final AdmissionConfig config;
     private final ConnectionRate rate;
     private final AddressUsers addressUsers;
@@ -52,14 +54,19 @@ public final class AdmissionControl {
         return hasExemptions && config.trusts(client);
     }
 
-    /** How many connections may be unauthenticated at the same time. */
+    /**
+     * How many connections may be unauthenticated at the same time. They leave handles to users.
+     */
     public int connectionsBeforeLogin() {
-        return config.connectionsBeforeLogin();
+        return Math.min(config.connectionsBeforeLogin(), handles.size() / 2);
     }
 
-    /** Whether the heap has room for a connection beside these, also of a trusted client. */
+    /**
+     * Whether heap and file handles suffice for a connection beside these, also of a trusted
+     * client.
+     */
     public boolean hasRoomBeside(int connections) {
-        boolean has = connections < FrontendLimits.CONNECTIONS;
+        boolean has = connections < FrontendLimits.CONNECTIONS && !handles.isNearlyUsed();
         if (!has) {
             hits.count(ClientLimit.CONNECTIONS);
         }

@@ -2,6 +2,7 @@ package io.culver.imap.netty;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.culver.file.FileHandles;
 import io.culver.imap.admission.AdmissionControl;
 import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.FrontendLimits;
@@ -126,6 +127,7 @@ public final class ImapServer implements AutoCloseable {
                 new ServerBootstrap()
                         .group(eventLoops)
                         .channel(serverChannel())
+                        .handler(new HandleGate(FileHandles.OF_THIS_PROCESS.clients()))
                         .option(ChannelOption.SO_BACKLOG, 1024)
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childOption(ChannelOption.SO_KEEPALIVE, true)

@@ -1,5 +1,6 @@
 package io.culver.lmtp.netty;
 
+import io.culver.file.FileHandles;
 import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.session.LmtpSession;
@@ -45,6 +46,7 @@ public final class LmtpServer implements AutoCloseable {
     private static final Reply TOO_MANY =
             new Reply(Reply.CLOSING, "4.3.2", "Too many connections; try again later");
 
+    private final FileHandles.Share handles = FileHandles.OF_THIS_PROCESS.deliveries();
     private final SessionContext context;
     private final Transport transport;
     private final List<Network> balancers;
@@ -107,6 +109,7 @@ public final class LmtpServer implements AutoCloseable {
     private Channel bind(ServerBootstrap server, SocketAddress address) {
         ChannelFuture bound =
                 server.group(eventLoops)
+                        .handler(new HandleGate(handles))
                         .childOption(ChannelOption.AUTO_READ, false)
                         .childOption(
                                 ChannelOption.RECVBUF_ALLOCATOR,
@@ -129,7 +132,7 @@ public final class LmtpServer implements AutoCloseable {
     }
 
     private void connect(Channel channel) {
-        if (connections.size() >= LmtpLimits.CONNECTIONS) {
+        if (connections.size() >= LmtpLimits.CONNECTIONS || handles.isNearlyUsed()) {
             channel.writeAndFlush(Unpooled.wrappedBuffer(TOO_MANY.toBytes()))
                     .addListener(ChannelFutureListener.CLOSE);
             return;

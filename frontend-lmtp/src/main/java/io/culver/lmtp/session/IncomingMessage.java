@@ -1,6 +1,7 @@
 package io.culver.lmtp.session;
 
 import io.culver.file.FailedWrites;
+import io.culver.file.FileHandles;
 import io.culver.file.PrivateFiles;
 import io.culver.file.Volume;
 import io.culver.lmtp.limits.LmtpLimits;
@@ -32,6 +33,9 @@ import org.slf4j.LoggerFactory;
  */
 final class IncomingMessage implements Content, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(IncomingMessage.class);
+
+    /** A delivery can outlast its connection, so the handles of files are counted apart. */
+    private static final FileHandles.Share HANDLES = FileHandles.OF_THIS_PROCESS.spools();
 
     private final Path directory;
     private final FailedWrites failures;
@@ -87,7 +91,7 @@ final class IncomingMessage implements Content, AutoCloseable {
             }
             FileChannel target = file;
             if (target == null) {
-                target = PrivateFiles.openUnnamed(directory);
+                target = openFile();
                 file = target;
             }
             while (octets.hasRemaining()) {
@@ -100,6 +104,18 @@ final class IncomingMessage implements Content, AutoCloseable {
                     .addKeyValue("reason", e.toString())
                     .log("Message not accepted, as it cannot be written; the MTA sends it again");
             refuse(new Reply(452, "4.3.1", "Insufficient storage; try again later"));
+        }
+    }
+
+    private FileChannel openFile() throws IOException {
+        if (!HANDLES.tryTake()) {
+            throw new IOException("too many large messages at once for the limit of open files");
+        }
+        try {
+            return PrivateFiles.openUnnamed(directory);
+        } catch (IOException | RuntimeException e) {
+            HANDLES.release();
+            throw e;
         }
     }
 
@@ -185,6 +201,7 @@ final class IncomingMessage implements Content, AutoCloseable {
             } catch (IOException e) {
                 log.atDebug().setCause(e).log("File of a message not closed");
             }
+            HANDLES.release();
         }
     }
 }

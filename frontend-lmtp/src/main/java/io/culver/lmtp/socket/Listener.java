@@ -1,5 +1,6 @@
 package io.culver.lmtp.socket;
 
+import io.culver.file.FileHandles;
 import io.culver.lmtp.limits.QuestionLimits;
 import io.culver.model.BindFailure;
 import io.culver.proto.client.Backoff;
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class Listener implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Listener.class);
 
+    private final FileHandles.Share handles = FileHandles.OF_THIS_PROCESS.questions();
     private final String name;
     private final Protocol protocol;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -114,7 +116,7 @@ public final class Listener implements AutoCloseable {
 
     private void admit(SocketChannel channel) {
         var connection = new Connection(channel);
-        if (connections.size() >= QuestionLimits.CONNECTIONS) {
+        if (connections.size() >= QuestionLimits.CONNECTIONS || !handles.tryTake()) {
             log.atWarn()
                     .addKeyValue("server", name)
                     .log("Too many connections of MTAs; further ones are closed");
@@ -126,6 +128,7 @@ public final class Listener implements AutoCloseable {
             threads.execute(() -> serve(channel, connection));
         } catch (RejectedExecutionException stopping) {
             connection.reset();
+            handles.release();
         }
     }
 
@@ -144,6 +147,7 @@ public final class Listener implements AutoCloseable {
         } finally {
             connections.remove(connection);
             connection.close();
+            handles.release();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.culver.standalone.server;
 
+import io.culver.file.FileHandles;
 import io.culver.model.BindFailure;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.StoppingNodes;
@@ -8,6 +9,7 @@ import io.culver.proto.routing.ProbeService;
 import io.culver.proto.trust.Caller;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.server.netty.NodeConnections;
+import io.culver.standalone.server.netty.ServerConnections;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ManagedChannel;
@@ -59,20 +61,36 @@ final class GrpcServers {
                 .build();
     }
 
-    /** Listens at the address without TLS; port 0 picks a free one. */
+    /** Listens for the command line, without TLS; port 0 picks a free one. */
     static Server network(
             InetSocketAddress address, List<ServerServiceDefinition> services, Executor threads) {
-        return network(address, InsecureServerCredentials.create(), services, threads);
+        return network(
+                address,
+                InsecureServerCredentials.create(),
+                FileHandles.OF_THIS_PROCESS.commands(),
+                services,
+                threads);
     }
 
-    /** Listens at the address; port 0 picks a free one. */
+    /** Listens for other processes; port 0 picks a free one. */
     static Server network(
             InetSocketAddress address,
             ServerCredentials credentials,
             List<ServerServiceDefinition> services,
             Executor threads) {
+        return network(
+                address, credentials, FileHandles.OF_THIS_PROCESS.clients(), services, threads);
+    }
+
+    private static Server network(
+            InetSocketAddress address,
+            ServerCredentials credentials,
+            FileHandles.Share handles,
+            List<ServerServiceDefinition> services,
+            Executor threads) {
         var builder =
-                NettyServerBuilder.forAddress(address, credentials)
+                ServerConnections.within(
+                                handles, NettyServerBuilder.forAddress(address, credentials))
                         .addTransportFilter(new Caller.Identification())
                         .directExecutor()
                         .callExecutor(new ExceptProbes(threads))

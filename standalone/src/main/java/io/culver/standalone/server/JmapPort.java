@@ -1,5 +1,6 @@
 package io.culver.standalone.server;
 
+import io.culver.file.FileHandles;
 import io.culver.http.netty.HttpPort;
 import io.culver.http.web.HttpLimits;
 import io.culver.imap.ImapFrontend;
@@ -40,6 +41,7 @@ final class JmapPort {
                             + address.getHostString()
                             + ", where JMAP needs TLS: give --certificate and --key");
         }
+        FileHandles.Share clients = FileHandles.OF_THIS_PROCESS.clients();
         var config =
                 new HttpPort.Config(
                         address,
@@ -47,7 +49,8 @@ final class JmapPort {
                         jmap.proxies(),
                         HttpLimits.PATIENCE,
                         Math.min(
-                                jmap.checkedConnections(),
+                                // Connections without a login must not lock out mail programs.
+                                Math.min(jmap.checkedConnections(), clients.size() / 4 * 3),
                                 HeapShare.OF_THIS_PROCESS.entries(50, CONNECTION_OCTETS)),
                         jmap.checkedConnectionsPerAddress());
         HttpLogins logins = imap.httpLogins();
@@ -70,7 +73,7 @@ final class JmapPort {
             process.listens(
                     NAME,
                     process.closers()
-                            .add(new HttpPort(settings.context(), config, site))
+                            .add(new HttpPort(settings.context(), config, site, clients))
                             .address());
         } catch (ServerStartupException failure) {
             throw new ConfigurationException(

@@ -1,5 +1,7 @@
 package io.culver.standalone.server;
 
+import io.culver.file.FileHandles;
+import io.culver.http.netty.HandleGate;
 import io.culver.http.netty.RequestDeadline;
 import io.culver.model.BindFailure;
 import io.culver.standalone.config.ConfigurationException;
@@ -96,6 +98,7 @@ final class Management implements AutoCloseable {
                         .registerSingleton(
                                 HealthIndicator.class, condition, Qualifiers.byName(name)));
         EmbeddedServer server = settings.context().getBean(EmbeddedServer.class);
+        HandleGate.set(server, FileHandles.OF_THIS_PROCESS.monitoring());
         RequestDeadline.set(server, deadline);
         try {
             var started = (NettyEmbeddedServer) server.start();

@@ -1,5 +1,6 @@
 package io.culver.standalone.server;
 
+import io.culver.file.FileHandles;
 import io.culver.model.DataSize;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.ProbeService;
@@ -11,6 +12,7 @@ import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.CopyKind;
 import io.culver.standalone.config.IndexingKind;
 import io.culver.standalone.config.NumberRange;
+import io.culver.standalone.config.Role;
 import io.culver.standalone.config.SearchSettings;
 import io.culver.standalone.config.Settings;
 import io.grpc.MethodDescriptor.MethodType;
@@ -84,13 +86,19 @@ final class SearchRole {
                                         "culver.search.renewal-mebibytes-per-second",
                                         search.renewalMebibytesPerSecond())))
                 .withIndexing(
-                        NumberRange.between(
-                                1,
-                                OPEN_INDEXES_MAX,
-                                "culver.search.open-indexes",
-                                search.openIndexes()),
+                        openIndexes(search),
                         IndexingKind.parse(search.indexing()) == IndexingKind.EAGER)
                 .withCopies(copies(search));
+    }
+
+    /** A node of its own has the handles of the other roles, too. */
+    private int openIndexes(SearchSettings search) {
+        int wanted =
+                NumberRange.between(
+                        1, OPEN_INDEXES_MAX, "culver.search.open-indexes", search.openIndexes());
+        return process.role() == Role.ALL
+                ? Math.min(wanted, FileHandles.OF_THIS_PROCESS.indexes())
+                : wanted;
     }
 
     private CopySettings copies(SearchSettings search) {

@@ -1,5 +1,6 @@
 package io.culver.standalone.server;
 
+import io.culver.file.FileHandles;
 import io.culver.model.DataSize;
 import io.culver.model.HostPort;
 import io.culver.model.Secret;
@@ -12,6 +13,7 @@ import io.culver.node.feature.standby.link.SiteNetwork;
 import io.culver.proto.trust.ChainTrust;
 import io.culver.standalone.config.SiteSettings;
 import io.culver.standalone.config.StoreKind;
+import io.culver.standalone.server.netty.ServerConnections;
 import io.grpc.ChannelCredentials;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
@@ -85,7 +87,9 @@ record SitePort(ProcessParts process) implements SiteNetwork {
                         new ByteArrayInputStream(key.key().reveal()));
         Server server =
                 GrpcServers.started(
-                        NettyServerBuilder.forAddress(address, tls)
+                        ServerConnections.within(
+                                        FileHandles.OF_THIS_PROCESS.clients(),
+                                        NettyServerBuilder.forAddress(address, tls))
                                 .executor(node.core().threads())
                                 .maxInboundMessageSize(REQUEST_OCTETS)
                                 .maxConcurrentCallsPerConnection(CALLS)

@@ -1,5 +1,6 @@
 package io.culver.storage.embedded;
 
+import io.culver.file.FileHandles;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,9 +22,6 @@ import org.rocksdb.RocksObject;
  * outlive the database.
  */
 final class RocksOptions implements AutoCloseable {
-    /** Leaves most of the usual limit of 1,024 file descriptors to connections. */
-    private static final int OPEN_FILES_MAX = 256;
-
     /** Bounds the replay after a crash to a few seconds. */
     private static final long WAL_BYTES_MAX = 256L << 20;
 
@@ -88,7 +86,7 @@ final class RocksOptions implements AutoCloseable {
                         .setCreateMissingColumnFamilies(true)
                         // Tables of one moment, so that any beginning of the log fits to them.
                         .setAtomicFlush(true)
-                        .setMaxOpenFiles(OPEN_FILES_MAX)
+                        .setMaxOpenFiles(FileHandles.OF_THIS_PROCESS.store())
                         .setMaxTotalWalSize(
                                 Math.max(
                                         WAL_BYTES_MAX, sizes.keepsLog() ? sizes.writeBuffers() : 0))
