@@ -1,6 +1,7 @@
 package io.culver.storage.embedded;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -98,7 +99,17 @@ final class DamagedFiles {
 
     /** A compaction may have replaced the file. */
     private boolean isDamaged(String name) {
-        return !isSound(files.resolve(name)) && live.get().contains("/" + name);
+        Path file = files.resolve(name);
+        return !isSound(file) && !isOutOfReach(file) && live.get().contains("/" + name);
+    }
+
+    /** Whether it exists, but cannot be opened, such as for lack of file handles. */
+    private static boolean isOutOfReach(Path file) {
+        try (var _ = Files.newInputStream(file)) {
+            return false;
+        } catch (IOException _) {
+            return Files.exists(file);
+        }
     }
 
     private void report(String name, String damage) {
