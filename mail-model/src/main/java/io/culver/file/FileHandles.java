@@ -6,7 +6,7 @@ import java.util.concurrent.Semaphore;
 
 /**
  * Divides the file handles of a process, so that connections cannot take those of the store and the
- * search indexes, nor one kind of connection those of another. ADR 0121
+ * search indexes, nor one kind of connection those of another.
  *
  * @param store the files that an embedded store may keep open for reading
  * @param indexes the search indexes that may be open beside the other roles

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Refuses all writes after one has failed, and opens the database again once the disk works:
- * RocksDB accepts no write until then. Thread-safe. ADR 0121
+ * RocksDB accepts no write until then. Thread-safe.
  *
  * <p>Opening it again changes no row. The failed write is cut from the log, and those since the
  * last sync are repeated. So whatever the process has in memory stays true.
