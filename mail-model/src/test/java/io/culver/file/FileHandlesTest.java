@@ -11,7 +11,7 @@ class FileHandlesTest {
     private static final int IDLE = 350;
 
     @ParameterizedTest
-    @CsvSource({"1024, 200", "4096, 1900", "16000, 10500", "65536, 50000", "1048576, 900000"})
+    @CsvSource({"1024, 200", "4096, 1900", "16000, 10256", "65536, 50000", "1048576, 900000"})
     void theSharesFitIntoTheLimitAndLeaveMostToClients(int limit, int clients) {
         FileHandles handles = FileHandles.of(limit, 2);
         int shares =

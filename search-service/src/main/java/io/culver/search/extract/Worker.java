@@ -228,6 +228,7 @@ final class Worker implements Closeable {
             case MEMORY -> SkipReason.MEMORY;
             case DEPTH -> SkipReason.EXPANSION;
             case ORPHAN -> SkipReason.CRASH;
+            case DISK -> SkipReason.START;
         };
     }
 

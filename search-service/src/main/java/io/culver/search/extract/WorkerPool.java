@@ -99,7 +99,8 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
             boolean isFresh = worker.get().documents() == 0;
             Reading reading = readBy(worker.get(), document);
             DocumentText text = reading.text;
-            if (reading.isWorkerAlive || text.skipped().isEmpty()) {
+            if (reading.isWorkerAlive
+                    || text.skipped().map(SkipReason.START::equals).orElse(true)) {
                 return text;
             }
             SkipReason reason = text.skipped().get();

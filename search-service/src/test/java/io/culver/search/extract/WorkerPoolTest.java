@@ -11,6 +11,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.search.extract.wire.DocumentText;
 import io.culver.search.extract.wire.SkipReason;
+import io.culver.search.extract.worker.WorkerMain;
 import io.culver.search.limits.SearchLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -89,6 +90,27 @@ class WorkerPoolTest {
     @Test
     void aWorkerReadsFileNamesAsUtf8() {
         assertEquals(text("UTF-8"), read("file names"));
+    }
+
+    /** The index reads a document again that was skipped for this reason. */
+    @Test
+    void aFullDiskIsNotBlamedOnTheDocument() throws IOException {
+        workers.close();
+        workers =
+                new ReadByWorkers(
+                        new WorkerSettings(
+                                directory,
+                                1,
+                                DataSize.ofMebibytes(128),
+                                LONG,
+                                WorkerMain.class.getName()));
+        DocumentText sound = read("first", "a.bin");
+        try (Stream<Path> scratch = Files.list(directory)) {
+            Path document = scratch.findFirst().orElseThrow().resolve("document");
+            Files.createSymbolicLink(document, Path.of("/dev/full"));
+        }
+        assertEquals(DocumentText.skipped(SkipReason.START), read("second", "a.bin"));
+        assertEquals(sound, read("second", "a.bin"));
     }
 
     @Test

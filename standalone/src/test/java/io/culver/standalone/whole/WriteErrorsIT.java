@@ -90,8 +90,18 @@ class WriteErrorsIT {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void servesAgainAndLosesNothing(Kind kind, @TempDir Path folder) throws Exception {
+    @EnumSource(from = "LOG", to = "DIRECTORY")
+    void filesOfTheStore(Kind kind, @TempDir Path folder) throws Exception {
+        servesAgainAndLosesNothing(kind, folder);
+    }
+
+    @ParameterizedTest
+    @EnumSource(from = "SPOOL")
+    void otherFiles(Kind kind, @TempDir Path folder) throws Exception {
+        servesAgainAndLosesNothing(kind, folder);
+    }
+
+    private static void servesAgainAndLosesNothing(Kind kind, Path folder) throws Exception {
         WriteErrors disk = WriteErrors.prepare(folder);
         try (var server =
                 new TroubledServer(

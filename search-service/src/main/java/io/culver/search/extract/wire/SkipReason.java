@@ -30,7 +30,7 @@ public enum SkipReason {
     CORRUPT,
     /** The document requires a password. */
     ENCRYPTED,
-    /** No worker could be started, which is a fault of the machine. */
+    /** No worker could be started, or write the document, which is a fault of the machine. */
     START,
     /** Documents are not read: {@code culver.search.attachments} is off. */
     OFF,

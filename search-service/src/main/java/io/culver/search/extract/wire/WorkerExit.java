@@ -10,7 +10,9 @@ public enum WorkerExit {
     /** Stack overflow, because a document is nested too deeply. */
     DEPTH(4),
     /** The search service has ended. */
-    ORPHAN(5);
+    ORPHAN(5),
+    /** The document could not be written to the worker's directory. */
+    DISK(6);
 
     private final int code;
 

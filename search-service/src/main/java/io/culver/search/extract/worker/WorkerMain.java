@@ -12,6 +12,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.StreamCorruptedException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,10 +92,14 @@ public final class WorkerMain {
         try (OutputStream file = Files.newOutputStream(spool)) {
             for (int length = in.readInt(); length > 0; length = in.readInt()) {
                 if (length > DocumentHead.CHUNK_MAX) {
-                    throw new IOException("chunk is too long");
+                    throw new StreamCorruptedException("chunk is too long");
                 }
                 file.write(in.readNBytes(length));
             }
+        } catch (EOFException | StreamCorruptedException ofInput) {
+            throw ofInput;
+        } catch (IOException _) {
+            throw WorkerExit.DISK.halt(); // a crash would be blamed on the document
         }
     }
 
