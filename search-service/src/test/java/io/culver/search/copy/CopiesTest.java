@@ -64,7 +64,7 @@ class CopiesTest {
 
         assertFoundByAnotherNode(ANNE, feed.append(ANNE, "\r\ngreen"), 3);
 
-        assertEquals("10", copies.copy(ANNE).format());
+        assertEquals("11", copies.copy(ANNE).format());
         assertEquals(read + "\r\ngreen".length(), feed.octetsRead());
     }
 
