@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -96,9 +97,14 @@ class WriteErrorsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(from = "SPOOL")
+    @EnumSource(names = {"SPOOL", "ALL"})
     void otherFiles(Kind kind, @TempDir Path folder) throws Exception {
         servesAgainAndLosesNothing(kind, folder);
+    }
+
+    @Test
+    void filesOfTheIndex(@TempDir Path folder) throws Exception {
+        servesAgainAndLosesNothing(Kind.INDEX, folder);
     }
 
     private static void servesAgainAndLosesNothing(Kind kind, Path folder) throws Exception {
@@ -125,6 +131,7 @@ class WriteErrorsIT {
         private final TroubledServer server;
         private final SplittableRandom random = new SplittableRandom(1);
         private Fault fault;
+        private Optional<Fault> rebuilt = Optional.empty();
         private int messages;
 
         Trial(Kind kind, Path folder, WriteErrors disk, TroubledServer server) {
@@ -137,7 +144,9 @@ class WriteErrorsIT {
 
         void begin() throws IOException {
             // Lucene's files are synced once they are large.
-            assertTrue(server.deliver(message(kind == Kind.INDEX ? 600_000 : 1_000)));
+            for (int i = 0; i < (kind == Kind.INDEX ? 4 : 1); i++) {
+                assertTrue(server.deliver(message(kind == Kind.INDEX ? 200_000 : 1_000)));
+            }
             assertTrue(server.findsInAll(WORD));
             assertEquals(Health.Verdict.OK, server.health().verdict());
         }
@@ -239,7 +248,8 @@ class WriteErrorsIT {
             try (AdministrationClient operator = server.operator()) {
                 if (kind.use == Use.FLUSH) {
                     var _ = operator.backUp(backup);
-                } else {
+                } else if (!rebuilt.equals(Optional.of(fault))) {
+                    rebuilt = Optional.of(fault); // once, as it is committed only later
                     var account = Optional.of(new LoginName(CulverProcess.ACCOUNT));
                     var _ = operator.run(new RebuildIndexes(account, false));
                 }
@@ -257,7 +267,7 @@ class WriteErrorsIT {
             String head = "Subject: " + ++messages + "\r\nMIME-Version: 1.0\r\n";
             String text =
                     kind == Kind.INDEX
-                            ? filling
+                            ? filling.replaceAll("(\\w{10})", "$1 ")
                             : "--b\r\nContent-Type: image/png\r\n\r\n" + filling;
             return head
                     + "Content-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\n\r\n"
