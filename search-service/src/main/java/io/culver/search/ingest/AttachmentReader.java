@@ -180,8 +180,10 @@ final class AttachmentReader {
             note(last.skipped());
         }
 
+        /** One that reaches a limit without even the names of many files is a bomb. */
         private static boolean isLong(DocumentText read) {
-            return read.skipped().equals(Optional.of(SkipReason.EXPANSION));
+            return read.skipped().equals(Optional.of(SkipReason.EXPANSION))
+                    && read.text().length() >= SearchLimits.EMBEDDED_DOCUMENTS;
         }
 
         /** The beginning of a long document is kept, too, as reading all of it may fail. */

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TextCostTest {
     private static final int OCTETS = 2_000_000;
 
-    /** Most of it is garbage at once. */
+    /** For each million characters that are searched. Most of it is garbage at once. */
     private static final long ALLOCATED_MAX = DataSize.ofMebibytes(96).octets();
 
     /** The most that Lucene allocates for a different term. It holds at most one buffer of them. */
@@ -87,9 +87,10 @@ class TextCostTest {
             long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
             long beyondOneDocument =
                     Math.max(0, account.terms() - SearchLimits.MESSAGE_DIFFERENT_TERMS);
+            long allowed = Math.ceilDiv(text.chars(), SearchLimits.HELD_CHARS) * ALLOCATED_MAX;
             assertTrue(
-                    allocated < ALLOCATED_MAX + beyondOneDocument * ALLOCATED_PER_TERM,
-                    allocated + " octets");
+                    allocated < allowed + beyondOneDocument * ALLOCATED_PER_TERM,
+                    allocated + " octets, " + account.terms() + " terms");
             assertTrue(FoldedMail.of(text).contains(WANTED));
             assertEquals(List.of(), account.find(new SearchCriteria.Body("new harbour")));
         }

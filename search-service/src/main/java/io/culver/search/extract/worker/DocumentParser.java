@@ -58,9 +58,6 @@ final class DocumentParser {
      */
     private static final List<String> BOMBS = List.of("zip bomb", "zip-bomb", "jaxp0001");
 
-    /** The best compression that POI accepts by default. */
-    private static final double INFLATE_RATIO = ZipSecureFile.getMinInflateRatio();
-
     private final int charsMax;
 
     /** An explicit list: Tika's other parsers would only enlarge the attack surface. */
@@ -90,6 +87,8 @@ final class DocumentParser {
      */
     DocumentParser(int charsMax) {
         this.charsMax = charsMax;
+        // A table can compress as well as a bomb, which the limits of time and heap stop.
+        ZipSecureFile.setMinInflateRatio(0);
     }
 
     /**
@@ -149,7 +148,7 @@ final class DocumentParser {
             limits.setZipBombThreshold(Long.MAX_VALUE);
             context.set(OutputLimits.class, limits);
         }
-        ZipSecureFile.setMinInflateRatio(head.isLong() ? 0 : INFLATE_RATIO);
+
         try (var octets = TikaInputStream.get(document)) {
             Optional<SkipReason> skipped = parse(octets, text, metadata, context);
             return parts.areTooMany() ? Optional.of(SkipReason.EXPANSION) : skipped;
