@@ -1,10 +1,13 @@
 package io.culver.standalone.operator;
 
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.limits.HeartbeatLimits;
+import io.culver.mailbox.store.Store;
+import io.culver.model.AccountId;
 import io.culver.model.MailboxName;
 import io.culver.standalone.past.PastSite;
 import io.culver.standalone.whole.CulverProcess;
@@ -94,6 +97,7 @@ class ManySkipsIT {
     private void rescue(Site south, String port) throws IOException {
         try (var north = new Site(folder.resolve("north"), clock, KEEP)) {
             north.must(south.invite());
+            awaitAllLives(south, north);
             south.awaitStandby();
             south.restart(KEEP, "site.port=", "objects.bucket=", "objects.endpoint=");
             clock.advance(STOP);
@@ -103,6 +107,21 @@ class ManySkipsIT {
             north.must("site rescue");
             assertEquals(List.of("deleted", "kept", "lost"), words(north.logIn(ADA)));
         }
+    }
+
+    /** A standby writes a checkpoint for each life, so this waits for one step at a time. */
+    private static void awaitAllLives(Site primary, Site standby) {
+        AccountId ada = primary.idOf(ADA).orElseThrow();
+        while (lastChange(standby, ada) < lastChange(primary, ada)) {
+            long before = lastChange(standby, ada);
+            eventually(
+                    () -> lastChange(standby, ada) > before || before >= lastChange(primary, ada));
+        }
+    }
+
+    private static long lastChange(Site site, AccountId account) {
+        Store store = site.server().node().orElseThrow().core().mail().store();
+        return store.accountLog().head(account).map(it -> it.seq().value()).orElse(0L);
     }
 
     private static void useTheLastRelease(PastSite site) throws Exception {
