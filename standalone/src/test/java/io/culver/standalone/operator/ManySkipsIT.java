@@ -44,6 +44,9 @@ class ManySkipsIT {
         clock.advance(STOP.multipliedBy(-SKIPS - 10)); // so that it ends before the present
         String port = "site.port=" + ReservedPort.next();
         var past = new PastSite(folder, "south");
+        try (CulverProcess first = past.start(EarlierVersion.last())) {
+            first.stop(); // it would refuse a store that this version has created
+        }
         try (var south =
                 new Site(past.data, clock, KEEP, port, "objects.bucket=", "objects.endpoint=")) {
             south.must("account add " + ADA + " --password=PASSWORD");
