@@ -320,6 +320,21 @@ tests:
             exp_annotations:
               summary: "Cassandra keeps one replica on a ring of several nodes: one lost disk loses mail"
               runbook: docs/operating/cassandra.md#more-replicas
+  - name: CulverUnknownRecipientsWait names the reason
+    interval: 1m
+    input_series:
+      - {series: 'culver_unknown_recipients_wait{job="culver", reason="no_account"}', values: '1x10'}
+      - {series: 'culver_unknown_recipients_wait{job="culver", reason="restore"}', values: '0x10'}
+    alert_rule_test:
+      - {alertname: CulverUnknownRecipientsWait, eval_time: 4m, exp_alerts: []}
+      - alertname: CulverUnknownRecipientsWait
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver, reason: no_account}
+            exp_annotations:
+              summary: "Accounts may be missing, so mail for unknown addresses waits: no_account"
+              runbook: docs/operating/backup.md#mail-for-unknown-addresses-waits
+
   - name: CulverLongSuspension waits for 3d
     interval: 1m
     input_series:
@@ -331,7 +346,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: culver}
             exp_annotations:
-              summary: "A domain has been suspended for three days: Postfix returns its mail after five"
+              summary: "A domain has been suspended for three days: its mail is stored, and not forwarded"
               runbook: docs/operating/domains.md#suspending-a-domain
   - name: CulverHoldReaddressed waits for 10m
     interval: 1m

@@ -450,13 +450,21 @@ groups:
         annotations:
           summary: "Cassandra keeps one replica on a ring of several nodes: one lost disk loses mail"
           runbook: docs/operating/cassandra.md#more-replicas
+      - alert: CulverUnknownRecipientsWait
+        expr: >-
+          max by (job, namespace, reason) (culver_unknown_recipients_wait) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Accounts may be missing, so mail for unknown addresses waits: {{ $labels.reason }}"
+          runbook: docs/operating/backup.md#mail-for-unknown-addresses-waits
       - alert: CulverLongSuspension
         expr: >-
           max by (job, namespace) (culver_suspended_domains) > 0
         for: 3d
         labels: {severity: warning}
         annotations:
-          summary: "A domain has been suspended for three days: Postfix returns its mail after five"
+          summary: "A domain has been suspended for three days: its mail is stored, and not forwarded"
           runbook: docs/operating/domains.md#suspending-a-domain
       - alert: CulverHoldReaddressed
         expr: >-

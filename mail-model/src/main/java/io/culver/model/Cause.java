@@ -14,6 +14,8 @@ public enum Cause implements Reason {
     ACCOUNT_OPEN(MailError.CANNOT, "The account is open"),
     /** The node cannot hash a password in time. */
     TOO_MANY_LOGINS(MailError.UNAVAILABLE, "Too many logins at the moment; retry in 30 seconds"),
+    /** No account has the address, but the store may lack accounts. Nothing is out of order. */
+    DOUBTFUL_RECIPIENT(MailError.LIMIT, "Accounts are being recovered; try again later"),
     /** The credential is right. Such a login is no guess, and must not get its address banned. */
     SUSPENDED_DOMAIN(MailError.AUTHENTICATION_FAILED, "Account disabled: its domain is suspended");
 

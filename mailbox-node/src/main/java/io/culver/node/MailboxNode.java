@@ -27,6 +27,7 @@ import io.culver.node.admin.lastbackup.LastBackupTopic;
 import io.culver.node.admin.listing.ListingTopic;
 import io.culver.node.admin.login.LoginTopic;
 import io.culver.node.admin.mailbox.MailboxTopic;
+import io.culver.node.admin.recipient.RecipientTopic;
 import io.culver.node.admin.safety.AccessSetting;
 import io.culver.node.admin.sieve.SieveTopic;
 import io.culver.node.admin.upkeep.UpkeepTopic;
@@ -116,6 +117,7 @@ public final class MailboxNode implements AutoCloseable {
                                             it.settings.pushContact(),
                                             it.walks.accounts().jobs(),
                                             it.history.trail())),
+                    topic(RecipientTopic.COMMANDS, it -> it.recipients),
                     topic(GroupTopic.COMMANDS, it -> it.groups),
                     topic(LoginTopic.COMMANDS, it -> LoginTopic.of(it.core, it.access)),
                     topic(
@@ -164,6 +166,7 @@ public final class MailboxNode implements AutoCloseable {
     private final TransferTopic transfers;
     private final StandbyTopic sites;
     private final HoldTopic holds;
+    private final RecipientTopic recipients;
     private final GroupTopic groups;
     private final DomainTopic domains;
     private final FiguresTopic figures;
@@ -239,6 +242,9 @@ public final class MailboxNode implements AutoCloseable {
                         settings.site(),
                         new StandbyTopic.Neighbours(access, events, tasks, transfers, past));
         holds = newHoldTopic(site);
+        recipients =
+                new RecipientTopic(
+                        core, () -> site.site().known().serves(), site.formers()::lastDue);
         encryption =
                 new EncryptionTopic(
                         core,

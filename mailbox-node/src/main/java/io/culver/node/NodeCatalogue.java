@@ -8,6 +8,7 @@ import io.culver.node.admin.attention.AttentionSections;
 import io.culver.node.admin.domain.DomainSections;
 import io.culver.node.admin.figures.FigureSections;
 import io.culver.node.admin.listing.ListingSections;
+import io.culver.node.admin.recipient.RecipientSections;
 import io.culver.node.admin.sender.SenderSections;
 import io.culver.node.feature.backup.BackupSections;
 import io.culver.node.feature.hold.store.HoldSections;
@@ -44,6 +45,7 @@ public final class NodeCatalogue {
                                     FileSections.ALL,
                                     HoldSections.ALL,
                                     PushSections.ALL,
+                                    RecipientSections.ALL,
                                     SendingSections.ALL,
                                     SenderSections.ALL,
                                     ListingSections.ALL,

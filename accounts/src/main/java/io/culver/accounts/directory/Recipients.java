@@ -5,6 +5,7 @@ import io.culver.accounts.source.Leavers;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.Cause;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -35,7 +36,7 @@ public final class Recipients {
     private final Routes routes;
     private final SenderRule senderRule;
     private final Leavers leavers;
-    private volatile BooleanSupplier mayLackAccounts = () -> false;
+    private volatile Doubt doubt = (_, _, _) -> false;
 
     /** What decides about an address besides the accounts. */
     public interface Routes {
@@ -47,6 +48,18 @@ public final class Recipients {
 
         /** Whether the domain of this name is suspended. Reads nothing. */
         boolean isSuspended(LoginName name);
+    }
+
+    /** Knows whether the store may lack accounts. */
+    @FunctionalInterface
+    public interface Doubt {
+        /**
+         * Whether mail to an address that no account has must wait.
+         *
+         * @param isCaught whether a catch-all would take it
+         * @param isFormer whether a deleted account had the address; costs a read
+         */
+        boolean defers(LoginName address, boolean isCaught, BooleanSupplier isFormer);
     }
 
     public Recipients(
@@ -92,17 +105,30 @@ public final class Recipients {
         return find(address, directory::findQuickly);
     }
 
-    /** Sets when another site may have accounts that this one lacks. */
-    public void doubtWhile(BooleanSupplier condition) {
-        mayLackAccounts = condition;
+    public void doubtBy(Doubt other) {
+        doubt = other;
     }
 
-    /** The error for an address that nobody has here. {@code LIMIT} makes the MTA try again. */
-    public MailException unknown(boolean isForDelivery) {
-        return isForDelivery && mayLackAccounts.getAsBoolean()
-                ? new MailException(
-                        MailError.LIMIT, "Accounts are being recovered; try again later")
-                : new MailException(MailError.NO_SUCH_ACCOUNT, "No such recipient");
+    /**
+     * Fails with {@code LIMIT}, which makes the MTA try again, if the address may be that of an
+     * account which the store lacks.
+     *
+     * @param found who would get its mail
+     */
+    public void requireCertain(LoginName address, Optional<Recipient> found) {
+        if (found.map(Recipient::isCatchAll).orElse(true)
+                && !NewNames.isCatchAll(address)
+                && doubt.defers(
+                        withoutDetail(address).orElse(address),
+                        found.isPresent(),
+                        () -> wasDeleted(address))) {
+            throw Cause.DOUBTFUL_RECIPIENT.refusal();
+        }
+    }
+
+    /** Whether an account or a group has this address. Asks no other system. */
+    public boolean isKnown(LoginName address) {
+        return named(address).isPresent() || routes.groupQuickly(address).isPresent();
     }
 
     /**
@@ -130,16 +156,9 @@ public final class Recipients {
         }
         Optional<GroupName> group = routes.group(withoutDetail(address).orElse(address));
         if (group.isEmpty()) {
-            Optional<Recipient> other =
-                    sources.users()
-                            .flatMap(users -> lookUp(address, users))
-                            .or(() -> catchAll(address));
-            if (isForDelivery
-                    && other.filter(Recipient::isCatchAll).isPresent()
-                    && mayLackAccounts.getAsBoolean()) {
-                throw unknown(true); // it may be the mail of an account that is not recovered yet
-            }
-            return other;
+            return sources.users()
+                    .flatMap(users -> lookUp(address, users))
+                    .or(() -> catchAll(address));
         }
         if (isForDelivery && !members.addresses(group.get(), address).isEmpty()) {
             throw new MailException(
@@ -161,7 +180,7 @@ public final class Recipients {
                 .orElse(List.of());
     }
 
-    /** Whether mail must wait, because the domain of the address or of its account is suspended. */
+    /** Whether the domain of the address or of its account is suspended. */
     public boolean isSuspended(LoginName address, Recipient recipient) {
         return routes.isSuspended(address) || routes.isSuspended(recipient.user());
     }
@@ -172,12 +191,15 @@ public final class Recipients {
                 .map(it -> "@" + it)
                 .filter(it -> it.length() <= LoginName.MAX_LENGTH)
                 .flatMap(it -> directory.findQuickly(new LoginName(it)))
-                .filter(_ ->
-                        !deleted.isRecorded(
-                                Stream.concat(Stream.of(address), withoutDetail(address).stream())
-                                        .flatMap(it -> forms.of(it).stream())
-                                        .toList()))
+                .filter(_ -> !wasDeleted(address))
                 .map(entry -> new Recipient(entry.account(), entry.login(), "", true));
+    }
+
+    private boolean wasDeleted(LoginName address) {
+        return deleted.isRecorded(
+                Stream.concat(Stream.of(address), withoutDetail(address).stream())
+                        .flatMap(it -> forms.of(it).stream())
+                        .toList());
     }
 
     private static Optional<LoginName> withoutDetail(LoginName address) {

@@ -188,11 +188,16 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
         Optional<Recipient> exact = recipients.find(address, request.getForDelivery());
         boolean mayBeFolded =
                 request.getForLookup() && exact.map(Recipient::isCatchAll).orElse(true);
-        Recipient recipient =
-                (mayBeFolded ? recipients.findTwin(address).or(() -> exact) : exact)
-                        .orElseThrow(() -> recipients.unknown(request.getForDelivery()));
+        Optional<Recipient> any =
+                mayBeFolded ? recipients.findTwin(address).or(() -> exact) : exact;
+        // Postfix asks for a domain or a local part only if it has an answer for the address.
+        boolean isAddress = !request.getForLookup() || address.value().contains("@");
+        if (request.getForDelivery() && isAddress) {
+            recipients.requireCertain(address, any);
+        }
+        Recipient recipient = any.orElseThrow(DirectoryGrpcService::unknown);
         boolean isSuspended = recipients.isSuspended(address, recipient);
-        if (isSuspended && !request.getForLookup()) {
+        if (isSuspended && !request.getForLookup() && !request.getStoresSuspended()) {
             throw new MailException(MailError.LIMIT, "The domain is suspended; try again later");
         }
         var found = FindRecipientResponse.newBuilder();
@@ -204,7 +209,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
                     .forEach(it -> found.addSenders(it.value()));
             // An address under which nobody may send is unknown to the MTA.
             if (found.getSendersCount() == 0 && !isSuspended && !recipient.isCatchAll()) {
-                throw recipients.unknown(false);
+                throw unknown();
             }
         }
         Unary.answer(
@@ -216,6 +221,10 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
                         .setIsCatchAll(recipient.isCatchAll())
                         .setIsSuspended(isSuspended)
                         .build());
+    }
+
+    private static MailException unknown() {
+        return new MailException(MailError.NO_SUCH_ACCOUNT, "No such recipient");
     }
 
     @Override

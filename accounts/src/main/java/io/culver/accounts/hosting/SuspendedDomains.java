@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The domains whose users cannot log in, and whose mail waits. Each node has all of them in memory,
- * so that logins and deliveries read nothing. Thread-safe.
+ * The domains whose users cannot log in, and whose filters send nothing. Each node has all of them
+ * in memory, so that logins and deliveries read nothing. Thread-safe.
  */
 public final class SuspendedDomains {
     private static final String SECTION = AccountSections.SUSPENDED.at().text();

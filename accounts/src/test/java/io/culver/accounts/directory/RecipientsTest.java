@@ -259,11 +259,10 @@ class RecipientsTest {
         rig.accounts.add(ADA, PASSWORD);
         rig.accounts.names().addAlias(ADA, new LoginName("@example.org"));
         var lost = new LoginName("lost@example.org");
-        assertTrue(recipients.find(lost, true).isPresent());
-        recipients.doubtWhile(() -> true);
-        assertEquals(
-                MailError.LIMIT,
-                assertThrows(MailException.class, () -> recipients.find(lost, true)).error());
-        assertTrue(recipients.find(ADA, true).isPresent());
+        recipients.requireCertain(lost, recipients.find(lost));
+        recipients.doubtBy((_, isCaught, _) -> isCaught);
+        Executable delivery = () -> recipients.requireCertain(lost, recipients.find(lost));
+        assertEquals(MailError.LIMIT, assertThrows(MailException.class, delivery).error());
+        recipients.requireCertain(ADA, recipients.find(ADA));
     }
 }

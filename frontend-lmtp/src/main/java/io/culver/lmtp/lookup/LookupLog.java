@@ -1,5 +1,6 @@
 package io.culver.lmtp.lookup;
 
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.proto.log.LogText;
@@ -30,6 +31,10 @@ final class LookupLog {
     }
 
     void deferred(String question, String address, RuntimeException failure) {
+        if (failure instanceof MailException it && it.has(Cause.DOUBTFUL_RECIPIENT)) {
+            count(question, "waiting"); // no fault, and spammers decide how often it happens
+            return;
+        }
         count(question, "deferred");
         var line =
                 log.atWarn()

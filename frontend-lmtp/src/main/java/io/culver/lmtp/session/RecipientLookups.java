@@ -8,6 +8,7 @@ import io.culver.lmtp.protocol.RefusedException;
 import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.store.MailStore;
 import io.culver.lmtp.store.Recipient;
+import io.culver.model.Cause;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -59,6 +60,9 @@ final class RecipientLookups {
             answeringNodes.add(node);
             return found;
         } catch (MailException e) {
+            if (e.has(Cause.DOUBTFUL_RECIPIENT)) {
+                throw new RefusedException(451, "4.1.1", String.valueOf(e.getMessage()));
+            }
             if (e.error() == MailError.LIMIT) { // a directory of users is away, not the store
                 throw new RefusedException(451, "4.4.3", String.valueOf(e.getMessage()));
             }

@@ -62,6 +62,8 @@ final class ClusterScenes {
                                 "row task",
                                 "The caller got an error, and the failed task says the same."),
                 Scene.of("task cancel {task:1}").after(ClusterScenes::startTask),
+                Scene.of("recipient start-waiting"),
+                Scene.of("recipient stop-waiting").after("recipient start-waiting"),
                 Scene.of("cluster adopt")
                         .after((world, _) ->
                                 world.livingNodes().forEach(it -> it.core.copy().mark()))

@@ -25,7 +25,7 @@ public class ModelledOperationsTest {
                     "concerns logins or callers, and the model has one password and no administrators: AccessMatrixTest, OwnAccountTest",
                     "account app-password add, account app-password revoke, account consent give, account consent withdraw, account demand password, account demand sign-on, console password, account disable, domain suspend, domain resume, account enable, account relink, account password, account second-factor, administrator add, administrator remove, administrator renew, console login, console logout, console link, console sso-end, account login-link, support add, support remove, second-factor recovery-codes, limit release, mailbox sender, mailbox revoke, second-factor begin, second-factor confirm, second-factor remove, session end",
                     "changes where later mail goes, and the model delivers by login name to INBOX: SieveDeliveryTest, RecipientsTest",
-                    "absence set, group address add, group address remove, account alias, filter add, filter remove, sieve activate, sieve check, sieve deactivate, sieve delete, sieve delete-global, sieve put, sieve put-global",
+                    "absence set, group address add, group address remove, account alias, filter add, filter remove, recipient start-waiting, recipient stop-waiting, sieve activate, sieve check, sieve deactivate, sieve delete, sieve delete-global, sieve put, sieve put-global",
                     "commits to the log as clients do, which the simulation of frontend-imap has, with restores to a moment",
                     "mailbox create, mailbox rename, mailbox seen, mailbox use",
                     "sets limits that the model never reaches: DomainsTest",

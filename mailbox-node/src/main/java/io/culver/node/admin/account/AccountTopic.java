@@ -13,6 +13,7 @@ import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.upkeep.MailSettings;
+import io.culver.node.admin.recipient.WaitingPeriod;
 import io.culver.node.feature.transfer.StoredSources;
 import io.culver.node.feature.transfer.TransferTopic;
 import io.culver.node.feature.webhook.feed.LostEvents;
@@ -46,6 +47,7 @@ public record AccountTopic(
         StoreCopy copy,
         Succession succession,
         LostEvents lostEvents,
+        WaitingPeriod waiting,
         AllAccounts all,
         AccountJob resync)
         implements Topic, FileRun.Needs {
@@ -81,6 +83,7 @@ public record AccountTopic(
                 core.copy(),
                 core.mail().store().marks().succession(),
                 new LostEvents(service.store().registry(), core.node().clock()),
+                new WaitingPeriod(service.store().registry(), core.node().clock()),
                 all,
                 all.jobs().offer(ResyncWalk.job(core.mail().lives())));
     }

@@ -74,6 +74,7 @@ public record ResyncAccount(
         if (on.caller().rights().contains(Right.SYSTEM)) {
             if (on.topic().copy().since().isEmpty()) { // restored by other means than Culver's
                 on.topic().lostEvents().record();
+                on.topic().waiting().begin();
             } else {
                 var _ = on.topic().succession().retireFormer(false);
             }

@@ -123,6 +123,10 @@ public record AdoptStore(
                             : "the former store %s may still be in use; unless this is a rehearsal, repeat the command with --stop-former",
                     result.former().get().place());
         }
+        if (result.wasCopy()) {
+            out.note(
+                    "accounts that are younger than the backup are missing: see 'culver recipient waiting'");
+        }
         for (KeptMatter it : result.matters()) {
             out.line("accounts under legal hold for %s: %d", it.matter(), it.accounts());
         }

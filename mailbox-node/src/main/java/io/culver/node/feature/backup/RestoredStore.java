@@ -23,6 +23,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.OpId;
+import io.culver.node.admin.recipient.WaitingPeriod;
 import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.feature.transfer.move.AccountPart;
 import io.culver.node.feature.transfer.move.AccountReader;
@@ -99,6 +100,7 @@ public final class RestoredStore {
         markHolds();
         Heartbeat.forget(accounts.registry());
         new LostEvents(accounts.registry(), clock).record();
+        new WaitingPeriod(accounts.registry(), clock).begin();
         AccountDeletion.forgetPositions(accounts, clock, random);
         rows.claimNames();
         deletions.ended().forEach(this::keepDeleted);

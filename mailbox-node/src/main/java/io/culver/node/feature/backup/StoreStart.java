@@ -7,6 +7,7 @@ import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.Store;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.node.admin.recipient.WaitingPeriod;
 import io.culver.node.feature.webhook.feed.LostEvents;
 import io.culver.storage.LostChanges;
 import io.culver.storage.UnusableStoreException;
@@ -79,6 +80,7 @@ public record StoreStart(Store store, Executor threads, Clock clock, RandomGener
         }
         Heartbeat.forget(store.accounts().registry());
         new LostEvents(store.accounts().registry(), clock).record();
+        new WaitingPeriod(store.accounts().registry(), clock).begin();
         RestoreMarks.Restore restore = marks.begin(clock.instant(), random);
         AccountDirectory directory = store.accounts().directory();
         // After a recovery, only a pass can tell the operator since when mail is lost.

@@ -145,7 +145,6 @@ public final class StandbyTopic implements Topic {
         // A standby gets the outcome from its primary, and sweeping continues erasures.
         core.accounts().accounts().intents().restWhile(() -> !here.site().known().serves());
         core.accounts().caches().readAnewAfter(() -> !here.site().known().serves());
-        core.accounts().recipients().doubtWhile(() -> !here.formers().knownDue().isEmpty());
         StoredSuspension suspension = here.suspension();
         others.access().administrators().suspendBy(suspension);
         others.events().receiverOwners().suspendBy(suspension);

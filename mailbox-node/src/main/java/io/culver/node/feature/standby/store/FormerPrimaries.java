@@ -92,6 +92,11 @@ public final class FormerPrimaries {
         return last.site.equals(site.known()) ? last.due : due();
     }
 
+    /** When the latest of {@link #knownDue} was replaced. */
+    public Optional<Instant> lastDue() {
+        return knownDue().stream().map(FormerPrimary::replaced).max(Instant::compareTo);
+    }
+
     public Optional<FormerPrimary> find(String fingerprint) {
         return all().stream().filter(it -> it.site().equals(fingerprint)).findFirst();
     }
