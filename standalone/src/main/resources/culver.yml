@@ -252,10 +252,11 @@ culver:
     # docs/integrating/sieve.md#install-a-global-script-for-all-users.
     before: ""
     after: ""
-    # The envelope sender of redirected mail. `sender` keeps the original sender, which fails SPF checks.
-    # `recipient` uses the address to which the message came, which passes them. You can also give a fixed
-    # address, or `<>`. See docs/integrating/sieve.md#let-forwarded-mail-pass-spf.
-    redirect-sender: sender
+    # The envelope sender of redirected mail. `auto` uses the address to which the message came, which passes SPF
+    # checks, unless that would vouch for a forged From. `recipient` always uses that address. `sender` keeps the
+    # original sender, for an MTA that rewrites it. You can also give a fixed address, or `<>`.
+    # See docs/integrating/sieve.md#let-forwarded-mail-pass-spf.
+    redirect-sender: auto
     # Whether a user's script may send mail under any address. Then every user can send in any other user's name,
     # so turn it on only if all users trust each other. Set the same value in all
     # roles. See docs/reference/sieve.md#senders.

@@ -24,6 +24,7 @@ import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.AnnotationName;
 import io.culver.model.DataSize;
+import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.NameForm;
 import io.culver.model.Network;
@@ -240,13 +241,18 @@ final class DeliveryHost implements AutoCloseable {
 
     /** Delivers a message, whose lines end in LF, and checks that it is accepted. */
     void deliver(String sender, String recipient, String message) throws IOException {
+        assertEquals("250 2.0.0 Delivered", offer(sender, recipient, message));
+    }
+
+    /** Sends a message in the same way, and returns the reply to it. */
+    String offer(String sender, String recipient, String message) throws IOException {
         try (LmtpClient client = connect()) {
             client.greet();
             client.play(
                     "C: MAIL FROM:<%s>\nS: 250\nC: RCPT TO:<%s>\nS: 250\nC: DATA\nS: 354"
                             .formatted(sender, recipient));
             client.send(message.replace("\r\n", "\n").replace("\n", "\r\n") + ".\r\n");
-            assertEquals("250 2.0.0 Delivered", client.reply());
+            return client.reply();
         }
     }
 
@@ -312,6 +318,10 @@ final class DeliveryHost implements AutoCloseable {
 
     void alias(String login, String alias) {
         service.accounts().accounts().names().addAlias(new LoginName(login), new LoginName(alias));
+    }
+
+    void suspend(String domain) {
+        service.accounts().caches().suspended().suspend(new DomainName(domain));
     }
 
     /** Refuses logins to an account. */

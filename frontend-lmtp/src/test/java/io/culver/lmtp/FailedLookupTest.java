@@ -74,7 +74,7 @@ class FailedLookupTest {
             }
             return address.value().contains("unknown")
                     ? Optional.empty()
-                    : Optional.of(new Recipient(new AccountId(UUID.randomUUID()), ""));
+                    : Optional.of(new Recipient(new AccountId(UUID.randomUUID()), "", false));
         }
 
         @Override
@@ -107,6 +107,21 @@ class FailedLookupTest {
                 Content message,
                 Optional<FiledMessage> original) {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void storeBeyondQuota(AccountId account, OpId delivery, Content message) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void keepForwarded(AccountId account, OpId delivery, Content message) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public boolean isOfAccount(String address) {
+            return false;
         }
 
         @Override

@@ -28,7 +28,9 @@ import java.util.Set;
  * RFC 5228 §2.10.6
  *
  * <p>The order lets the MTA deliver the message again without harm: the relay is asked whether it
- * accepts the redirects, the message is stored, and only then it is sent.
+ * accepts the redirects, the message is stored, and only then it is sent. Once a copy is stored,
+ * the message is accepted whatever fails: a deferral would double that copy, and a bounce would
+ * lie.
  */
 final class FilteredDelivery {
     /** Refusals that concern all mailboxes of the account: the message has to be sent again. */
@@ -90,6 +92,11 @@ final class FilteredDelivery {
             storeAndRedirect();
             List<Action.Reject> rejects = all(Action.Reject.class);
             result = rejects.isEmpty() ? new FilterResult.Accepted() : refuse(rejects.getFirst());
+            if (!actions.hasStored()
+                    && !all(Action.Redirect.class).isEmpty()
+                    && rejects.isEmpty()) {
+                actions.keepForwarded();
+            }
             notifyUser();
             outcome.seen().forEach(it -> seen.put(SeenIds.key(it.id()), it.lifetime()));
 
@@ -141,17 +148,30 @@ final class FilteredDelivery {
             }
             actions.store(store.mailbox(), store.flags(), store.header());
             notice.done("It was stored in " + store.mailbox() + ".");
-        } catch (MailException refusal) {
-            if (OF_ACCOUNT.contains(refusal.error())) {
-                throw refusal;
+        } catch (RuntimeException failure) {
+            boolean isOfMailbox =
+                    failure instanceof MailException it && !OF_ACCOUNT.contains(it.error());
+            if (!isOfMailbox && !actions.hasStored()) {
+                throw failure;
             }
-            failed(store, Kind.STORE, "Storing it in " + store.mailbox(), refusal);
-            keepUnchanged();
+            failed(store, Kind.STORE, "Storing it in " + store.mailbox(), failure);
+            if (isOfMailbox) {
+                keepUnchanged();
+            }
         }
     }
 
     private void keepUnchanged() {
-        actions.store(MailboxName.INBOX, Flags.NONE, Optional.empty());
+        Runnable storing = () -> actions.store(MailboxName.INBOX, Flags.NONE, Optional.empty());
+        if (actions.hasStored()) {
+            if (!succeeds(storing)) {
+                return;
+            }
+        } else if (notice.isAnythingDone()) {
+            actions.storeBeyondQuota(); // it was redirected, which each attempt would repeat
+        } else {
+            storing.run();
+        }
         notice.done("It was stored in INBOX.");
     }
 
@@ -283,6 +303,11 @@ final class FilteredDelivery {
      * {@code reject} sends it to the sender. RFC 5429 §2.2
      */
     private FilterResult refuse(Action.Reject reject) {
+        if (actions.hasStored()) {
+            var conflict = new MailException(MailError.CANNOT, "A copy was stored before");
+            failed(reject, Kind.SCRIPT, "Rejecting it", conflict);
+            return new FilterResult.Accepted();
+        }
         boolean isForMta =
                 reject.isProtocol()
                         || delivery.sender().isEmpty()

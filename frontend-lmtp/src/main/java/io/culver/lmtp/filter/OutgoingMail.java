@@ -9,6 +9,7 @@ import io.culver.model.RawText;
 import io.culver.proto.log.LogFacts;
 import io.culver.sieve.delivery.Action;
 import io.culver.sieve.delivery.Delivery;
+import io.culver.sieve.language.MailAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class OutgoingMail {
     private final ScriptSenders senders;
     private final Relay.Connection relay;
     private final Outbox outbox;
-    private final RedirectSender redirectSender;
+    private final FilterConfig config;
 
     /** By address: the relay gets the same one for the offer and for the redirect. */
     private final Map<String, Relay.Forward> forwards = new HashMap<>();
@@ -40,13 +41,13 @@ final class OutgoingMail {
             ScriptSenders senders,
             Relay.Connection relay,
             Outbox outbox,
-            RedirectSender redirectSender) {
+            FilterConfig config) {
         this.mail = mail;
         this.actions = actions;
         this.senders = senders;
         this.relay = relay;
         this.outbox = outbox;
-        this.redirectSender = redirectSender;
+        this.config = config;
     }
 
     /** Checks that the relay accepts a {@link #redirect}, and fails like that. Sends nothing. */
@@ -59,18 +60,35 @@ final class OutgoingMail {
     }
 
     private Relay.Forward forward(Action.Redirect redirect) {
-        return forwards.computeIfAbsent(
-                redirect.address(),
-                address -> {
-                    byte[] original = actions.originalHeader();
-                    actions.requireNoLoopByGroup(address, original);
-                    return ForwardedMessage.of(
-                            mail,
-                            address,
-                            original,
-                            senders.header(redirect, RawText.of(original)),
-                            redirectSender);
-                });
+        return forwards.computeIfAbsent(redirect.address(), _ -> newForward(redirect));
+    }
+
+    private Relay.Forward newForward(Action.Redirect redirect) {
+        byte[] original = actions.originalHeader();
+        actions.requireNoLoopByGroup(redirect.address(), original);
+        RawText header = RawText.of(original);
+        var automatic =
+                new AutomaticSender(
+                        mail,
+                        config.environment().host(),
+                        header.octets(),
+                        () -> senders.recipient(redirect));
+        return new ForwardedMessage(mail, redirect.address(), original)
+                .with(senders.header(redirect, header), senderFor(redirect.address()), automatic);
+    }
+
+    /**
+     * Mail to a colleague meets no check of SPF, and their vacation reply must reach the real
+     * sender. An address without a domain cannot pass SPF.
+     */
+    private RedirectSender senderFor(String target) {
+        MailAddress own = MailAddress.ofEnvelope(mail.address());
+        boolean keepsSender =
+                config.redirectSender() instanceof RedirectSender.Automatic
+                        && (own.domain().isEmpty()
+                                || (own.hasDomainOf(MailAddress.ofEnvelope(target))
+                                        && actions.isLocal(target)));
+        return keepsSender ? new RedirectSender.Original() : config.redirectSender();
     }
 
     /** Tells the sender why the message is refused. */

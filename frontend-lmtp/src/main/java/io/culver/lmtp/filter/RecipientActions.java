@@ -72,6 +72,35 @@ final class RecipientActions {
         hasStored = true;
     }
 
+    /** Stores the message in INBOX, although the account may be full. */
+    void storeBeyondQuota() {
+        store.storeBeyondQuota(account(), id(MailboxName.INBOX), mail.message());
+        hasStored = true;
+    }
+
+    /** Lets the user undelete a message that was forwarded without a copy. Never fails. */
+    void keepForwarded() {
+        try {
+            store.keepForwarded(
+                    account(), id(mail.id() + " forwarded without a copy"), mail.message());
+        } catch (RuntimeException failure) {
+            // Another attempt of the MTA would forward it again.
+            log.atWarn()
+                    .addKeyValue(LogFacts.ACCOUNT, account())
+                    .addKeyValue("reason", failure.getMessage())
+                    .log("Forwarded message was not kept, and cannot be undeleted");
+        }
+    }
+
+    /** Whether an account or a group has this address. In doubt none has. */
+    boolean isLocal(String address) {
+        try {
+            return store.isOfAccount(address) || !store.expand(address).isEmpty();
+        } catch (MailException _) {
+            return false;
+        }
+    }
+
     boolean hasStored() {
         return hasStored;
     }
@@ -119,13 +148,7 @@ final class RecipientActions {
     /** Stores a message to the user in INBOX. Simultaneous deliveries store one for each key. */
     void storeNotice(String key, byte[] notice) {
         OpId id = id(account() + " notice " + key);
-        store.store(
-                account(),
-                MailboxName.INBOX,
-                Flags.NONE,
-                id,
-                new ShortContent(notice),
-                Optional.empty());
+        store.storeBeyondQuota(account(), id, new ShortContent(notice));
     }
 
     void remember(Map<String, Duration> seen) {

@@ -164,26 +164,12 @@ public final class SieveFilter implements AutoCloseable {
         var recipient = new RecipientAccount(account, mail.address());
         Delivery delivery = delivery(mail, message, account.mailbox());
         ScriptSequence scripts = forAll.around(account.script());
-        ExecutorService threads = account.script().isEmpty() ? globalThreads : ownThreads;
+        Outcome outcome = decide(mail, account, () -> scripts.run(delivery, recipient, now()));
         String id = mail.isQueued() ? mail.id().toString() : "";
+        var actions = new RecipientActions(mail, message, store);
         try (Relay.Connection relay = outbox.connection(mail.recipient().account(), leaveSlot)) {
-            var actions = new RecipientActions(mail, message, store);
-            Lock turn = turns.get(Math.floorMod(mail.recipient().account().hashCode(), TURNS));
-            Outcome outcome;
-            turn.lock();
-            try {
-                outcome =
-                        run(
-                                threads,
-                                () -> scripts.run(delivery, recipient, now()),
-                                fault -> kept(account, fault));
-            } finally {
-                turn.unlock();
-            }
             var senders = new ScriptSenders(mail, outcome, store, config.allowsAnySender());
-            var outgoing =
-                    new OutgoingMail(
-                            mail, actions, senders, relay, outbox, config.redirectSender());
+            var outgoing = new OutgoingMail(mail, actions, senders, relay, outbox, config);
             FilterResult result =
                     new FilteredDelivery(
                                     recipient, delivery, outcome, id, actions, outgoing, replies,
@@ -193,6 +179,26 @@ public final class SieveFilter implements AutoCloseable {
                 note(mail, message, reason(outcome));
             }
             return result;
+        } catch (RuntimeException failure) {
+            if (!actions.hasStored()) {
+                throw failure;
+            }
+            actions.failed(failure);
+            return new FilterResult.Accepted();
+        }
+    }
+
+    private Outcome decide(Arrival mail, FilteredAccount account, Callable<Outcome> scripts) {
+        ExecutorService threads = account.script().isEmpty() ? globalThreads : ownThreads;
+        Lock turn = turns.get(Math.floorMod(mail.recipient().account().hashCode(), TURNS));
+        turn.lock();
+        try {
+            Outcome outcome = run(threads, scripts, fault -> kept(account, fault));
+            return mail.recipient().isSuspended()
+                    ? SuspendedOutcome.of(outcome, account.mailbox())
+                    : outcome;
+        } finally {
+            turn.unlock();
         }
     }
 

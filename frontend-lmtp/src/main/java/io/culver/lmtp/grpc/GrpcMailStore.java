@@ -85,6 +85,7 @@ public final class GrpcMailStore implements MailStore {
                 FindRecipientRequest.newBuilder()
                         .setAddress(address.value())
                         .setForDelivery(true)
+                        .setStoresSuspended(true)
                         .build();
         try {
             FindRecipientResponse found =
@@ -92,7 +93,10 @@ public final class GrpcMailStore implements MailStore {
                             Calls.within(CallLimits.CALL, DirectoryGrpc.newBlockingStub(node))
                                     .findRecipient(request));
             return Optional.of(
-                    new Recipient(IdCodec.accountId(found.getAccountId()), found.getDetail()));
+                    new Recipient(
+                            IdCodec.accountId(found.getAccountId()),
+                            found.getDetail(),
+                            found.getIsSuspended()));
         } catch (MailException refusal) {
             refusal.rethrowUnless(MailError.NO_SUCH_ACCOUNT);
             return Optional.empty();
@@ -129,6 +133,24 @@ public final class GrpcMailStore implements MailStore {
                                 original.map(FilterCodec::encode)
                                         .orElse(FiledEmail.getDefaultInstance()));
         return FilterCodec.decode(append(account, start, flags, message).getFiled());
+    }
+
+    @Override
+    public void storeBeyondQuota(AccountId account, OpId delivery, Content message) {
+        var start = start(account, MailboxName.INBOX, delivery).setBeyondQuota(true);
+        var _ = append(account, start, Flags.NONE, message);
+    }
+
+    /** A node that does not know such messages refuses the missing name, and so shows no copy. */
+    @Override
+    public void keepForwarded(AccountId account, OpId delivery, Content message) {
+        var start = start(account, MailboxName.INBOX, delivery).clearMailbox().setForwarded(true);
+        var _ = append(account, start, Flags.NONE, message);
+    }
+
+    @Override
+    public boolean isOfAccount(String address) {
+        return senders().isOfAccount(address);
     }
 
     private static AppendRequest.Start.Builder start(

@@ -50,6 +50,14 @@ record SenderCalls(Nodes nodes, Calls calls) {
                 .flatMap(it -> nameOf(it.getIsCatchAll() ? it.getCatchAllUser() : it.getUser()));
     }
 
+    /** Whether an account has this address, and not only as a catch-all. */
+    boolean isOfAccount(String address) {
+        return nameOf(address)
+                .flatMap(it -> find(it, false))
+                .filter(it -> !it.getIsCatchAll())
+                .isPresent();
+    }
+
     private static boolean isOf(AccountId account, FindRecipientResponse found) {
         return IdCodec.accountId(found.getAccountId()).equals(account);
     }

@@ -77,7 +77,7 @@ public final class Deliveries implements AutoCloseable {
         try {
             reply = storeOrFilter(mail, leaveSlot);
         } catch (MailException refusal) {
-            reply = reply(refusal);
+            reply = reply(refusal, mail);
         } catch (RedirectDeferredException deferred) {
             reply = new Reply(451, "4.4.1", "The relay is unavailable; try again later");
         } catch (RuntimeException fault) {
@@ -135,10 +135,11 @@ public final class Deliveries implements AutoCloseable {
     }
 
     /** The reply for a refused delivery. */
-    private Reply reply(MailException refusal) {
+    private Reply reply(MailException refusal, Arrival mail) {
         MailError error = refusal.error();
         if (error == MailError.OVER_QUOTA) {
-            return rejectsOverQuota
+            // The users of a suspended domain cannot make room.
+            return rejectsOverQuota && !mail.recipient().isSuspended()
                     ? new Reply(552, "5.2.2", "The mailbox is full")
                     : new Reply(452, "4.2.2", "The mailbox is full; try again later");
         }

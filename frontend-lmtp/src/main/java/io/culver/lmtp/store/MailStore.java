@@ -62,6 +62,18 @@ public interface MailStore {
             Optional<FiledMessage> original);
 
     /**
+     * Adds a message to INBOX that must not fail for a full account, which may grow to twice its
+     * quota by this. Otherwise as {@link #store}.
+     */
+    void storeBeyondQuota(AccountId account, OpId delivery, Content message);
+
+    /** Keeps a forwarded message as deleted mail, which needs no room in the quota. */
+    void keepForwarded(AccountId account, OpId delivery, Content message);
+
+    /** Whether an account has this address as a name. */
+    boolean isOfAccount(String address);
+
+    /**
      * Creates a mailbox and subscribes to it, unless it exists. Fails with {@code LIMIT}, {@code
      * OVER_QUOTA}, or {@code USE_REFUSED}.
      */

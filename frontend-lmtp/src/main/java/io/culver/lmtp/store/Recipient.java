@@ -7,5 +7,6 @@ import io.culver.model.AccountId;
  *
  * @param detail the part of the address after its plus sign, which may name a mailbox; empty if
  *     there is none
+ * @param isSuspended whether the domain of the address or of the account is
  */
-public record Recipient(AccountId account, String detail) {}
+public record Recipient(AccountId account, String detail, boolean isSuspended) {}

@@ -83,7 +83,8 @@ class FilteredDeliveryTest {
                     ZoneOffset.UTC);
 
     private final Set<String> seen = new HashSet<>();
-    private final Recipient recipient = new Recipient(new AccountId(UUID.randomUUID()), "lists");
+    private final Recipient recipient =
+            new Recipient(new AccountId(UUID.randomUUID()), "lists", false);
     private final Logger log = (Logger) LoggerFactory.getLogger(RecipientActions.class);
     private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
     private final List<String> notices = new ArrayList<>();
@@ -157,6 +158,21 @@ class FilteredDeliveryTest {
                 notices.add(text.toString());
             }
             return Optional.empty();
+        }
+
+        @Override
+        public void storeBeyondQuota(AccountId account, OpId id, Content message) {
+            store(account, MailboxName.INBOX, Flags.NONE, id, message, Optional.empty());
+        }
+
+        @Override
+        public void keepForwarded(AccountId account, OpId id, Content message) {
+            step("keep as deleted");
+        }
+
+        @Override
+        public boolean isOfAccount(String address) {
+            return false;
         }
 
         @Override
@@ -329,6 +345,48 @@ class FilteredDeliveryTest {
         MailException refusal = assertThrows(MailException.class, () -> deliver(script));
         assertEquals(error, refusal.error());
         assertEquals(List.of("offer a@example.net"), steps.done);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNAVAILABLE", "OUTCOME_UNKNOWN", "OVER_QUOTA", "CORRUPTION", "TOO_BIG"})
+    void acceptsTheMessageOnceACopyIsStored(MailError error) {
+        steps.refused.put("store Lists", error);
+        steps.refused.put("store INBOX", error);
+
+        assertEquals(
+                List.of(
+                        "offer a@example.net",
+                        "store Spam",
+                        "redirect a@example.net",
+                        "notice",
+                        "remember 1"),
+                deliver(
+                        """
+                        require "fileinto";
+                        fileinto "Spam"; fileinto "Lists"; redirect "a@example.net";
+                        """));
+        assertTrue(notices.getFirst().contains("Storing it in Lists: store Lists is refused"));
+    }
+
+    @Test
+    void acceptsTheMessageIfARedirectAndInboxFailAfterACopy() {
+        steps.refused.put("redirect a@example.net", MailError.UNAVAILABLE);
+        steps.refused.put("store INBOX", MailError.OVER_QUOTA);
+
+        assertEquals(
+                List.of("offer a@example.net", "store Lists", "notice", "remember 1"),
+                deliver("require \"fileinto\"; fileinto \"Lists\"; redirect \"a@example.net\";"));
+    }
+
+    @Test
+    void keepsAForwardedMessageAsDeletedMailIfItCan() {
+        List<String> sent = List.of("offer a@example.net", "redirect a@example.net");
+        assertEquals(
+                List.of(sent.getFirst(), sent.getLast(), "keep as deleted"),
+                deliver("redirect \"a@example.net\";"));
+
+        steps.refused.put("keep as deleted", MailError.UNAVAILABLE);
+        assertEquals(sent, deliver("redirect \"a@example.net\";"));
     }
 
     /** RFC 5228 §2.10.6 */

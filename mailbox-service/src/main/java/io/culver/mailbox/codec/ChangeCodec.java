@@ -67,6 +67,7 @@ final class ChangeCodec {
             case Change.MessagesExpunged it ->
                     entry.getMessagesExpungedBuilder()
                             .setExpired(it.isExpiry())
+                            .setForwarded(it.isOfForward())
                             .setMailboxId(it.mailbox().value())
                             .setUids(UidSetCodec.encode(it.uids()));
             case Change.MessagesCopied it -> entry.setMessagesCopied(encode(it));
@@ -129,6 +130,7 @@ final class ChangeCodec {
     private static EntryProto.MessagesAppended encode(Change.MessagesAppended change) {
         var message =
                 EntryProto.MessagesAppended.newBuilder()
+                        .setForwarded(change.isOfForward())
                         .setMailboxId(change.mailbox().value())
                         .setUidValidity(NumberCodec.encode(change.uidValidity()))
                         .setFirstUid(NumberCodec.encode(change.first()));
@@ -280,7 +282,8 @@ final class ChangeCodec {
                 NumberCodec.mailboxId(message.getMailboxId()),
                 NumberCodec.uidValidity(message.getUidValidity()),
                 NumberCodec.uid(message.getFirstUid()),
-                notEmpty(message.getMessagesList().stream().map(ChangeCodec::decode).toList()));
+                notEmpty(message.getMessagesList().stream().map(ChangeCodec::decode).toList()),
+                message.getForwarded());
     }
 
     private static NewMessage decode(EntryProto.MessagesAppended.NewMessage message) {
@@ -307,7 +310,8 @@ final class ChangeCodec {
         return new Change.MessagesExpunged(
                 NumberCodec.mailboxId(message.getMailboxId()),
                 notEmpty(message.getUids()),
-                message.getExpired());
+                message.getExpired(),
+                message.getForwarded());
     }
 
     private static Change.MessagesCopied copied(EntryProto.MessagesTransferred message) {

@@ -81,6 +81,19 @@ public final class AppendMessages {
         return begin(account, attempt, mailbox);
     }
 
+    /** Begins an upload to INBOX for a filter. Fails with {@code PERMISSION_DENIED} for a guest. */
+    public Upload beginForFilter(
+            AccountUse use, Attempt attempt, Request.AppendMessages.Kind kind) {
+        if (!(use.actor() instanceof Actor.Owner)) {
+            throw new MailException(MailError.PERMISSION_DENIED, "Only a filter can store this");
+        }
+        return begin(
+                use,
+                attempt,
+                MailboxName.INBOX,
+                (all, digest) -> new Request.AppendMessages(MailboxName.INBOX, all, digest, kind));
+    }
+
     /**
      * Begins an upload that ends with {@link Upload#store}, for a caller who lists the messages.
      */

@@ -5,6 +5,7 @@ import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
+import io.culver.mailbox.domain.OpenCommit;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.ingest.ArrivingReplies;
 import io.culver.mailbox.ingest.ContentGroups;
@@ -13,6 +14,7 @@ import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.ingest.StoredChunks;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.store.NewContent;
 import io.culver.mailbox.store.Store;
@@ -38,9 +40,11 @@ import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
@@ -337,14 +341,33 @@ public final class Upload {
 
     private AppendResult execute(Request change) {
         try {
-            return services.owners
-                    .owner(account)
-                    .execute(attempt, actor, change, Answer.Appended.class)
-                    .result();
+            AccountOwner owner = services.owners.owner(account);
+            return change instanceof Request.AppendMessages it
+                            && it.kind() == Request.AppendMessages.Kind.FORWARDED
+                    ? appendAndExpunge(owner, it)
+                    : owner.execute(attempt, actor, change, Answer.Appended.class).result();
         } catch (MailException e) {
             mayBeCommitted = e.error() == MailError.OUTCOME_UNKNOWN;
             throw e;
         }
+    }
+
+    private AppendResult appendAndExpunge(AccountOwner owner, Request.AppendMessages append) {
+        var result = new AtomicReference<AppendResult>();
+        Consumer<OpenCommit> plan =
+                commit -> {
+                    Answer answer = commit.earlier().orElseGet(() -> commit.add(append));
+                    if (!(answer instanceof Answer.Appended(var added))) {
+                        throw new MailException(
+                                MailError.INVALID, "The operation id belongs to another request");
+                    }
+                    if (commit.earlier().isEmpty()) {
+                        commit.add(new Request.RemoveForwarded(added.mailbox(), added.uids()));
+                    }
+                    result.set(added);
+                };
+        owner.execute(attempt, actor, new Request.Planned("forwarded", plan));
+        return Objects.requireNonNull(result.get());
     }
 
     /**

@@ -68,12 +68,25 @@ public sealed interface Change {
 
     record Unsubscribed(MailboxName name) implements Change {}
 
-    /** The messages get ascending UIDs from {@code first} on. */
+    /**
+     * The messages get ascending UIDs from {@code first} on.
+     *
+     * @param isOfForward see {@link Change#isOfForward}
+     */
     record MessagesAppended(
-            MailboxId mailbox, UidValidity uidValidity, Uid first, List<NewMessage> messages)
+            MailboxId mailbox,
+            UidValidity uidValidity,
+            Uid first,
+            List<NewMessage> messages,
+            boolean isOfForward)
             implements Change {
         public MessagesAppended {
             messages = List.copyOf(messages);
+        }
+
+        public MessagesAppended(
+                MailboxId mailbox, UidValidity uidValidity, Uid first, List<NewMessage> messages) {
+            this(mailbox, uidValidity, first, messages, false);
         }
 
         public UidSet uids() {
@@ -95,7 +108,12 @@ public sealed interface Change {
             implements Change {}
 
     /** {@code isExpiry} is false in all entries of versions before 0.4. */
-    record MessagesExpunged(MailboxId mailbox, UidSet uids, boolean isExpiry) implements Change {}
+    record MessagesExpunged(MailboxId mailbox, UidSet uids, boolean isExpiry, boolean isOfForward)
+            implements Change {
+        public MessagesExpunged(MailboxId mailbox, UidSet uids, boolean isExpiry) {
+            this(mailbox, uids, isExpiry, false);
+        }
+    }
 
     /**
      * The source messages, all of which exist, get UIDs from {@code first} on in the target.
@@ -231,6 +249,14 @@ public sealed interface Change {
             case MetadataChanged _ -> new Answer.Done(seq);
             case AclChanged _ -> new Answer.Done(seq);
         };
+    }
+
+    /**
+     * Whether it adds or expunges a message that a filter has forwarded without a copy. Both are in
+     * one commit, so no user sees the message, and neither is news to anybody. ADR 0120
+     */
+    default boolean isOfForward() {
+        return false;
     }
 
     /** Messages whose contents are new to the account. */

@@ -108,6 +108,7 @@ public final class Decider {
             case Request.RestoreSeen it -> messages.restoreSeen(it);
             case Request.RestoreMessages it -> messages.restore(it);
             case Request.RemoveCopies it -> messages.removeCopies(it);
+            case Request.RemoveForwarded it -> messages.removeForwarded(it);
             case Request.Expunge it -> messages.expunge(it);
             case Request.RemoveMessages it -> messages.remove(it);
             case Request.ExpireMessages it -> messages.expire(it);

@@ -48,8 +48,16 @@ final class MessageDecisions {
         Change.MessagesAppended change = appended(request);
         int count = request.messages().size();
         long octets = request.messages().stream().mapToLong(it -> it.size().octets()).sum();
-        if (!quota.hasRoom(count, octets, 1)
-                && !(quota.hasRoom(count, octets, 2) && deletesByUpload(request))) {
+        boolean hasRoom =
+                switch (request.kind()) {
+                    case ORDINARY ->
+                            quota.hasRoom(count, octets, 1)
+                                    || (quota.hasRoom(count, octets, 2)
+                                            && deletesByUpload(request));
+                    case BEYOND_QUOTA -> quota.hasRoom(count, octets, 2);
+                    case FORWARDED -> true;
+                };
+        if (!hasRoom) {
             throw MailboxLimit.QUOTA.refusal();
         }
         return new Decision.Write(change);
@@ -153,7 +161,11 @@ final class MessageDecisions {
                         .toList();
         requireKeywords(mailbox, spelled.stream().flatMap(it -> it.flags().stream()));
         return new Change.MessagesAppended(
-                mailbox.id(), mailbox.uidValidity(), state.nextUid(mailbox), spelled);
+                mailbox.id(),
+                mailbox.uidValidity(),
+                state.nextUid(mailbox),
+                spelled,
+                request.kind() == Request.AppendMessages.Kind.FORWARDED);
     }
 
     Decision store(Request.StoreFlags request) {
@@ -231,6 +243,11 @@ final class MessageDecisions {
     Decision removeCopies(Request.RemoveCopies request) {
         MailboxState mailbox = state.requireMailbox(request.mailbox());
         return expunged(mailbox.id(), SpareCopies.among(state, mailbox, request.uids()));
+    }
+
+    Decision removeForwarded(Request.RemoveForwarded request) {
+        return new Decision.Write(
+                new Change.MessagesExpunged(request.mailbox(), request.uids(), false, true));
     }
 
     Decision expire(Request.ExpireMessages request) {

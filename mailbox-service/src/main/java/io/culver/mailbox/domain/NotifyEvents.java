@@ -62,7 +62,9 @@ public final class NotifyEvents {
                             .toList();
             return new AccountNews(state.seq(), true, List.of(), List.of(), all);
         }
-        history.changesAfter(since).forEach(found::collect);
+        history.changesAfter(since).stream()
+                .filter(it -> !it.change().isOfForward())
+                .forEach(found::collect);
         List<Name> names =
                 found.names().stream()
                         .filter(found::isVisible)

@@ -71,6 +71,7 @@ public record Outline(AccountState state, RecentOps ops) {
                     Request.RestoreSeen _,
                     Request.RestoreMessages _,
                     Request.RemoveCopies _,
+                    Request.RemoveForwarded _,
                     Request.Expunge _,
                     Request.RemoveMessages _,
                     Request.ExpireMessages _,

@@ -263,6 +263,7 @@ public final class Permissions {
                     Request.RememberIds _,
                     Request.RestoreMessages _,
                     Request.RemoveCopies _,
+                    Request.RemoveForwarded _,
                     Request.ExpireMessages _,
                     Request.RenewUidValidity _,
                     Request.ReserveEmailIds _,

@@ -68,10 +68,24 @@ public sealed interface Request {
      * @param contentsDigest digest of the messages' octets, to recognize a retry; 0 if the request
      *     is never retried
      */
-    record AppendMessages(MailboxName mailbox, List<NewMessage> messages, long contentsDigest)
+    record AppendMessages(
+            MailboxName mailbox, List<NewMessage> messages, long contentsDigest, Kind kind)
             implements Request {
+        /** How the quota applies. */
+        public enum Kind {
+            ORDINARY,
+            /** The account may grow to twice its quota. */
+            BEYOND_QUOTA,
+            /** No quota applies, as the same plan has {@link RemoveForwarded}. */
+            FORWARDED
+        }
+
         public AppendMessages {
             messages = List.copyOf(messages);
+        }
+
+        public AppendMessages(MailboxName mailbox, List<NewMessage> messages, long contentsDigest) {
+            this(mailbox, messages, contentsDigest, Kind.ORDINARY);
         }
 
         public AppendMessages(MailboxName mailbox, List<NewMessage> messages) {
@@ -142,6 +156,9 @@ public sealed interface Request {
      * NO_SUCH_MAILBOX}.
      */
     record RemoveCopies(MailboxId mailbox, UidSet uids) implements Request {}
+
+    /** Expunges the messages that this plan has just appended. See {@link Change#isOfForward} */
+    record RemoveForwarded(MailboxId mailbox, UidSet uids) implements Request {}
 
     /** Expunges those of the messages that have \Deleted. Can fail with {@code NO_SUCH_MAILBOX}. */
     record Expunge(MailboxId mailbox, UidSet uids) implements Request {}

@@ -44,6 +44,7 @@ public record RequestDigest(int value) {
                     text.add("seen").add(it.mailbox()).add(it.uids()).add(it.isSeen() ? "+" : "-");
             case Request.RestoreMessages it -> text.add("restore").add(it);
             case Request.RemoveCopies it -> text.add("spare").add(it.mailbox()).add(it.uids());
+            case Request.RemoveForwarded it -> text.add("sent").add(it.mailbox()).add(it.uids());
             case Request.Expunge it -> text.add("expunge").add(it.mailbox()).add(it.uids());
             case Request.RemoveMessages it -> text.add("remove").add(it.mailbox()).add(it.uids());
             case Request.ExpireMessages it ->

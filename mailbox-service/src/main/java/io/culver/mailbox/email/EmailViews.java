@@ -93,7 +93,11 @@ public final class EmailViews {
      */
     public boolean mayHaveNew(AccountUse use, ModSeq since, ModSeq upTo) {
         return use.actor() instanceof Actor.Guest
-                || states(use).mayHave(since, upTo, change -> !change.contents().isEmpty());
+                || states(use)
+                        .mayHave(
+                                since,
+                                upTo,
+                                change -> !change.contents().isEmpty() && !change.isOfForward());
     }
 
     /**

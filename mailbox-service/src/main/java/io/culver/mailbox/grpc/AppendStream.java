@@ -3,6 +3,7 @@ package io.culver.mailbox.grpc;
 import io.culver.mailbox.contents.ActiveFilter;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.contents.Upload;
+import io.culver.mailbox.domain.Request.AppendMessages.Kind;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AccountUse;
 import io.culver.model.AppendResult;
@@ -124,6 +125,10 @@ final class AppendStream implements StreamObserver<AppendRequest> {
     private Upload begin(AppendRequest.Start start) {
         AccountUse use = access.toChange(start.getAccountId());
         var attempt = AttemptCodec.decode(start);
+        if (start.getForwarded() || start.getBeyondQuota()) {
+            return appendMessages.beginForFilter(
+                    use, attempt, start.getForwarded() ? Kind.FORWARDED : Kind.BEYOND_QUOTA);
+        }
         MailboxName mailbox = NameCodec.mailboxName(start.getMailbox());
         if (start.hasReplaced()) {
             return appendMessages.beginReplace(

@@ -100,7 +100,10 @@ final class NaiveAccount {
             case Request.Planned _ -> false;
             case Request.RestoreSeen _ -> false; // only with other users
             case Request.Expunge it -> expunge(it.mailbox(), it.uids(), false, seq);
-            case Request.ExpireMessages _, Request.RestoreMessages _, Request.RemoveCopies _ ->
+            case Request.ExpireMessages _,
+                    Request.RestoreMessages _,
+                    Request.RemoveCopies _,
+                    Request.RemoveForwarded _ ->
                     false; // no client requests it
             case Request.CopyMessages it ->
                     transfer(it.mailbox(), it.uids(), it.target(), seq, false);

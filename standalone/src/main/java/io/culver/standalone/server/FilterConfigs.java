@@ -73,7 +73,7 @@ final class FilterConfigs {
         return RedirectSender.parse(text)
                 .orElseThrow(() ->
                         new ConfigurationException(
-                                "culver.sieve.redirect-sender is %s: it must be sender, recipient, an address, or <>"
+                                "culver.sieve.redirect-sender is %s: it must be auto, sender, recipient, an address, or <>"
                                         .formatted(text)));
     }
 

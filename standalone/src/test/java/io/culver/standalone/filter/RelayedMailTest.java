@@ -69,6 +69,8 @@ class RelayedMailTest {
                                 true,
                                 "culver.lmtp.port",
                                 0,
+                                "culver.sieve.redirect-sender",
+                                "sender",
                                 "culver.lmtp.relay",
                                 "127.0.0.1:" + port));
         administration = AdministrationClient.open(data);

@@ -25,6 +25,11 @@ import io.culver.node.admin.sieve.Rule.Match;
 import io.culver.node.admin.sieve.Rule.Part;
 import io.culver.node.admin.sieve.SetAbsence;
 import io.culver.node.admin.sieve.ShowAbsence;
+import io.culver.node.feature.past.ListMissing;
+import io.culver.node.feature.past.ShowTimeline;
+import io.culver.node.feature.past.TimelineRow;
+import io.culver.node.feature.past.UndoRow;
+import io.culver.node.feature.webhook.ListEvents;
 import io.culver.node.frame.api.Operation;
 import io.culver.standalone.Commands;
 import io.culver.testkit.imap.ImapClient;
@@ -102,6 +107,50 @@ class SimpleFiltersTest extends FilteredMailRig {
         operator.run(forwarding("3", "3@example.net", false));
         operator.run(forwarding("4", "4@example.net", false));
         operator.refused(MailError.LIMIT, forwarding("5", "5@example.net", false));
+    }
+
+    @Test
+    void aForwardPassesSpfAndCanBeUndeleted() throws IOException {
+        operator.run(forwarding("only", "only@example.net", true));
+        command("account", "quota", ada.value(), "--storage=1");
+        deliver("Subject: only\r\nFrom: eve@example.com\r\nMessage-ID: <1@x>");
+        deliver("Subject: only\r\nFrom: eve@example.com\r\nMessage-ID: <2@x>");
+
+        assertEquals("MAIL FROM:<" + ada + ">", sent().getFirst().mail());
+        assertEquals(Map.of(), counts());
+        var events =
+                new ListEvents(ada, Optional.of(0L), false, Optional.empty(), Optional.empty());
+        assertEquals(List.of(), operator.run(events).events());
+        var missing =
+                new ListMissing(
+                        ada,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
+        assertEquals(List.of(), operator.run(missing).losses());
+
+        command("account", "quota", ada.value(), "--storage=1M");
+        command("message", "undelete", ada.value(), "--message-id=<2@x>");
+        assertEquals(Map.of("INBOX", 1L), counts());
+        var timeline =
+                new ShowTimeline(
+                        ada,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
+        TimelineRow row =
+                operator.run(timeline).rows().stream()
+                        .filter(it -> it.kind() == TimelineRow.Kind.DELETED)
+                        .findFirst()
+                        .orElseThrow();
+        assertEquals(TimelineRow.Offer.UNDO, row.offer());
+        operator.run(new UndoRow(ada, row.id(), Optional.empty(), List.of(), false));
+        assertEquals(Map.of("INBOX", 2L), counts());
+        assertFalse(operator.run(events).events().isEmpty());
     }
 
     @Test

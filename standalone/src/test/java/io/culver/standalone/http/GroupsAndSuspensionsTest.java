@@ -157,7 +157,7 @@ class GroupsAndSuspensionsTest {
     }
 
     @Test
-    void theMailOfASuspendedDomainWaits() throws IOException {
+    void theMailOfASuspendedDomainIsAccepted() throws IOException {
         String ada = adaOf("wait.example");
         String bob = add("bob@open.example");
         run("account alias", "account", ada, "alias", "ada@open.example");
@@ -167,7 +167,7 @@ class GroupsAndSuspensionsTest {
         for (String address : List.of(ada, "ada+x@open.example", "any@wait.example")) {
             assertEquals("OK " + address, postfix.find("recipients", address));
             assertEquals("action=DUNNO", postfix.policy(address, "2000000"));
-            assertRecipient(451, address);
+            assertRecipient(250, address);
         }
         assertTrue(postfix.find("senders", ada).startsWith("TEMP"));
         assertRecipient(250, bob);

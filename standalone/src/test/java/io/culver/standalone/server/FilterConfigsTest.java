@@ -46,7 +46,9 @@ class FilterConfigsTest {
     @Test
     void refusesWrongValues() {
         assertRefused(
-                "culver.sieve.redirect-sender", "postmaster", "sender, recipient, an address");
+                "culver.sieve.redirect-sender",
+                "postmaster",
+                "auto, sender, recipient, an address");
         assertRefused("culver.sieve.spam-header", "X-Spam: (.*)", "only the name");
         assertRefused("culver.sieve.spam-score-max", 0, "more than 0");
         assertRefused("culver.sieve.time-zone", "Berlin", "such as UTC or Europe/Berlin");

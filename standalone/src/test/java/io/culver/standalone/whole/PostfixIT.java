@@ -103,7 +103,7 @@ class PostfixIT {
             assertEquals(1, subjects(server).size());
             assertEquals(
                     Set.of(
-                            "MAIL FROM:<eve@example.com> SMTPUTF8 RCPT TO:<paweł@example.net>",
+                            "MAIL FROM:<ada@example.org> SMTPUTF8 RCPT TO:<paweł@example.net>",
                             "MAIL FROM:<> RCPT TO:<eve@example.com>"),
                     outside.accepted().stream()
                             .map(mail -> mail.mail() + " " + mail.rcpt())
@@ -169,7 +169,8 @@ class PostfixIT {
 
     /** The filters of Ada and Bob send the mail back to the group, and Cy has no room. */
     @Test
-    void expandsAGroupAndKeepsTheMailOfASuspendedDomain() throws IOException, InterruptedException {
+    void expandsAGroupAndStoresTheMailOfASuspendedDomain()
+            throws IOException, InterruptedException {
         try (var outside = new SmtpSink(0, "8BITMIME");
                 Postfix postfix = page.startPostfix(outside);
                 CulverServer server = page.startCulver(postfix, Map.of())) {
@@ -182,21 +183,61 @@ class PostfixIT {
                 activate(user, "redirect \"info@example.org\";");
             }
             run("domain suspend example.org");
-
-            try (LmtpClient stranger = postfix.connect()) {
-                stranger.play("C: XCLIENT ADDR=192.0.2.1\nS: 220\nC: HELO mx.example.com\nS: 250");
-                byte[] message = "Subject: order\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-                assertTrue(stranger.deliver("info@example.org", message).startsWith("250"));
-            }
-            eventually(() -> postfix.logged("The domain is suspended").size() >= 3);
-            assertEquals(List.of(), postfix.logged("status=sent"));
-
+            sendToGroup(postfix, "invoice");
+            eventually(() -> postfix.logged("status=sent").size() == 2);
             run("domain resume example.org");
-            eventually(() -> postfix.logged("status=sent").size() == 6);
+            assertEquals(List.of("invoice"), subjects(server));
+
+            sendToGroup(postfix, "order");
+            eventually(() -> postfix.logged("status=sent").size() == 2 + 6);
             run("account quota cy@example.org --storage 1M");
-            eventually(() -> postfix.logged("status=sent").size() == 9 && postfix.isIdle());
+            eventually(() -> postfix.logged("status=sent").size() == 3 + 9 && postfix.isIdle());
             assertEquals(2, subjects(server).stream().filter("order"::equals).count());
             assertEquals(List.of(), postfix.logged("status=bounced"));
+        }
+    }
+
+    private static void sendToGroup(Postfix postfix, String subject) throws IOException {
+        try (LmtpClient stranger = postfix.connect()) {
+            stranger.play("C: XCLIENT ADDR=192.0.2.1\nS: 220\nC: HELO mx.example.com\nS: 250");
+            byte[] message =
+                    ("Subject: " + subject + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+            assertTrue(stranger.deliver("info@example.org", message).startsWith("250"));
+        }
+    }
+
+    /** The sink stands for the next server, which refuses the forward. */
+    @Test
+    void theBounceOfAForwardReachesTheUser() throws IOException, InterruptedException {
+        try (var outside = new SmtpSink(0, "8BITMIME");
+                Postfix postfix = page.startPostfix(outside);
+                CulverServer server = page.startCulver(postfix, Map.of())) {
+            outside.reply("RCPT", () -> "550 5.1.1 Unknown");
+            try (LmtpClient stranger = postfix.connect()) {
+                stranger.play(
+                        """
+                        C: XCLIENT ADDR=192.0.2.1
+                        S: 220
+                        C: HELO mx.example.com
+                        S: 250
+                        C: MAIL FROM:<eve@example.com>
+                        S: 250
+                        C: RCPT TO:<ada@example.org>
+                        S: 451
+                        C: RSET
+                        S: 250
+                        """);
+                page.addAccount(PostfixPage.ADA);
+                activate(PostfixPage.ADA, "redirect \"gone@example.net\";");
+                byte[] message =
+                        "From: eve@example.com\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+                assertTrue(stranger.deliver(PostfixPage.ADA, message).startsWith("250"));
+            }
+            eventually(() -> postfix.logged("status=sent").size() == 2 && postfix.isIdle());
+            assertEquals(
+                    List.of("Undelivered Mail Returned to Sender", "Your mail filter failed"),
+                    subjects(server));
+            assertEquals(1, postfix.logged("status=bounced").size());
         }
     }
 

@@ -15,8 +15,8 @@ import io.culver.node.frame.api.Right;
         audit = "suspend-domain",
         right = Right.SYSTEM,
         text = {
-            "Refuses all logins to the accounts of a domain, ends their sessions, and lets its mail wait at the MTA.",
-            "Nothing is deleted. Postfix returns waiting mail after its maximal_queue_lifetime, usually five days."
+            "Refuses all logins to the accounts of a domain, and ends their sessions.",
+            "Nothing is deleted. New mail is stored, but filters neither forward nor answer it."
         })
 public record SuspendDomain(
         @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain)

@@ -24,7 +24,9 @@ final class DeliveryCount implements LogReceiver {
         boolean isDelivery =
                 entry.origin() instanceof Origin.Delivery
                         || entry.origin() instanceof Origin.Filter;
-        if (isDelivery && entry.change() instanceof Change.MessagesAppended appended) {
+        if (isDelivery
+                && entry.change() instanceof Change.MessagesAppended appended
+                && !appended.isOfForward()) {
             total.add(appended.messages().size());
         }
     }

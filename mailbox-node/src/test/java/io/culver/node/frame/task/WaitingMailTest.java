@@ -121,7 +121,7 @@ class WaitingMailTest extends TaskFixture {
     void inventedAddressesNeitherGrowTheListNorHideRealOnes() {
         node.user(ADA);
         node.run(OPERATOR, new StartWaiting());
-        assertTrue(waits(node, BOB) && waits(node, BOB));
+        assertTrue(waits(node, BOB) && waits(node, "bob+x@a.example"));
         clock.advance(Duration.ofMinutes(1));
         for (int i = 0; i < 3000; i++) {
             assertTrue(waits(node, "spam" + i + "@a.example"));

@@ -36,6 +36,9 @@ public record PushedStates(AccountOwners owners, SendingRights rights, VacationN
     static Set<String> typesOf(LogReceiver.Decided entry) {
         Change change = entry.change();
         Set<String> types = new HashSet<>();
+        if (change.isOfForward()) {
+            return types;
+        }
         if (!(change instanceof Change.EmailIdsReserved) && !EmailViews.isSetting(change)) {
             types.addAll(List.of("Mailbox", "Thread", "Email"));
         }

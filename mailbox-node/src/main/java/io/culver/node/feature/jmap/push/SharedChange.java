@@ -59,6 +59,9 @@ record SharedChange(String type, Optional<OfMailbox> mailbox) {
     /** None for mailboxes that are not shared. */
     static Stream<SharedChange> of(LogReceiver.Decided entry) {
         Change change = entry.change();
+        if (change.isOfForward()) {
+            return Stream.empty();
+        }
         Stream<MailboxId> changed =
                 change instanceof Change.MailboxesRenamed
                         ? entry.after().mailboxes().stream().map(MailboxState::id)

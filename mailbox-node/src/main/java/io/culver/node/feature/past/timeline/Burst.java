@@ -8,6 +8,7 @@ import io.culver.model.AccountId;
 import io.culver.model.FlagChange;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
+import io.culver.model.Origin;
 import io.culver.node.feature.past.history.Author;
 import io.culver.node.feature.past.history.EmailSet;
 import io.culver.node.feature.past.history.PastChange;
@@ -252,6 +253,11 @@ public final class Burst {
     /** The messages that wait for an undo. */
     EmailSet pending() {
         return open.minus(rescued);
+    }
+
+    /** Filters delete only what they have forwarded without a copy. Nobody misses that. */
+    boolean isOfForwards() {
+        return kind() == Kind.DELETED && key.device.origin() instanceof Origin.Filter;
     }
 
     boolean isOfMailbox() {

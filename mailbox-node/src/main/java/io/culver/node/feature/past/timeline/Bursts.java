@@ -80,7 +80,7 @@ final class Bursts {
     private void keepLargest() {
         all.removeIf(it -> !it.isWorthARow());
         all.stream()
-                .sorted(Comparator.comparingLong(it -> it.emails.size()))
+                .sorted(Comparator.comparingLong(it -> it.isOfForwards() ? -1 : it.emails.size()))
                 .limit(Math.max(0, all.size() - TimelineLimits.ROWS))
                 .toList()
                 .forEach(all::remove);

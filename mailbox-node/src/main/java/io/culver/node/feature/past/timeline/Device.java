@@ -16,6 +16,9 @@ import java.util.Optional;
  */
 record Device(Optional<AccountId> guest, Origin origin) {
     static Device of(Entry entry) {
+        if (entry.origin() instanceof Origin.Filter) {
+            return new Device(Optional.empty(), new Origin.Filter(""));
+        }
         return new Device(
                 entry.actor() instanceof Actor.Guest it
                         ? Optional.of(it.account())

@@ -59,7 +59,15 @@ public record MissingMail(Timelines timelines) {
 
         /** The chosen messages of a burst that are not back. */
         private EmailSet of(Burst burst, Present present) {
-            EmailSet lost = losses.isEmpty() ? present.missing(burst) : named(burst, present);
+            return among(losses.isEmpty() ? present.missing(burst) : named(burst, present), burst);
+        }
+
+        /** The same, and what was forwarded without a copy. */
+        private EmailSet deleted(Burst burst, Present present) {
+            return burst.isOfForwards() ? among(present.lacking(burst), burst) : of(burst, present);
+        }
+
+        private EmailSet among(EmailSet lost, Burst burst) {
             EmailSet held = lost.intersect(EmailSet.of(burst.rows));
             return emails.isEmpty() ? held : held.intersect(EmailSet.with(List.copyOf(emails)));
         }
@@ -169,7 +177,7 @@ public record MissingMail(Timelines timelines) {
         Reading reading = timelines.of(account);
         Found found = chosen(reading, reading.own(), choice);
         Present present = found.present();
-        EmailSet lost = EmailSet.union(found.bursts(), it -> choice.of(it, present));
+        EmailSet lost = EmailSet.union(found.bursts(), it -> choice.deleted(it, present));
         EmailSet named =
                 timelines
                         .restore()
@@ -177,7 +185,7 @@ public record MissingMail(Timelines timelines) {
                                 account,
                                 filter.messageId(),
                                 lost.minus(EmailSet.of(present.state())));
-        Function<Burst, EmailSet> wanted = it -> choice.of(it, present).intersect(named);
+        Function<Burst, EmailSet> wanted = it -> choice.deleted(it, present).intersect(named);
         return timelines.undo(found.only(it -> !wanted.apply(it).isEmpty()), wanted, false, run);
     }
 }

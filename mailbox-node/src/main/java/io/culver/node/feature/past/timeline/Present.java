@@ -75,7 +75,8 @@ public final class Present {
         }
         MailboxState then = burst.mailbox();
         Optional<MailboxState> home = home(burst);
-        return mayUse(then)
+        return !burst.isOfForwards() // no guest has ever seen them
+                && mayUse(then)
                 && now.mailbox(then.id()).map(this::mayUse).orElse(true)
                 && home.map(this::mayUse).orElseGet(() -> mayCreate(then.name()))
                 && switch (burst.kind()) {
@@ -252,7 +253,7 @@ public final class Present {
      * The one definition of lost mail: a user has deleted or trashed it, and it has not been back.
      */
     EmailSet missing(Burst burst) {
-        return burst.key.isPlain() && burst.step.loses()
+        return burst.key.isPlain() && burst.step.loses() && !burst.isOfForwards()
                 ? lacking(burst).minus(burst.excused)
                 : new EmailSet();
     }

@@ -40,6 +40,9 @@ record MessageEvents(EventKind kind, long count, Maker maker) {
     /** The events of a change, kind by kind and in order. Reads no message yet. */
     static List<MessageEvents> allOf(
             AccountState before, Change change, Actor actor, Origin origin) {
+        if (change.isOfForward()) {
+            return List.of();
+        }
         return switch (change) {
             case Change.MessagesAppended it -> List.of(arrived(before, it, origin));
             case Change.MessageReplaced it ->

@@ -22,7 +22,7 @@ record QuotaLevels(QuotaLimits standard) {
      */
     List<NearlyFull> reachedBy(AccountState before, Change change, Supplier<AccountState> after) {
         boolean grows = !change.contents().isEmpty() || change instanceof Change.MessagesCopied;
-        if (!grows && !(change instanceof Change.QuotaChanged)) {
+        if (change.isOfForward() || (!grows && !(change instanceof Change.QuotaChanged))) {
             return List.of();
         }
         Quota earlier = before.quota(standard);
