@@ -117,21 +117,14 @@ public final class MailboxNode implements AutoCloseable {
                                             it.settings.pushContact(),
                                             it.walks.accounts().jobs(),
                                             it.history.trail())),
-                    topic(RecipientTopic.COMMANDS, it -> it.recipients),
+                    topic(RecipientTopic.COMMANDS, it -> new RecipientTopic(it.core, it.sites)),
                     topic(GroupTopic.COMMANDS, it -> it.groups),
                     topic(LoginTopic.COMMANDS, it -> LoginTopic.of(it.core, it.access)),
                     topic(
                             MailboxTopic.COMMANDS,
                             it -> MailboxTopic.of(it.core, it.access, it.history.trail())),
                     topic(SieveTopic.COMMANDS, MailboxNode::newSieveTopic),
-                    topic(
-                            UpkeepTopic.COMMANDS,
-                            it ->
-                                    UpkeepTopic.of(
-                                            it.core,
-                                            it.process.search(),
-                                            it.listing,
-                                            it.walks.accounts())),
+                    topic(UpkeepTopic.COMMANDS, MailboxNode::newUpkeepTopic),
                     topic(DialogueTopic.COMMANDS, it -> new DialogueTopic(it.core.dialogues())),
                     topic(KeyTopic.COMMANDS, it -> it.keys),
                     topic(EncryptionTopic.COMMANDS, it -> it.encryption),
@@ -166,7 +159,6 @@ public final class MailboxNode implements AutoCloseable {
     private final TransferTopic transfers;
     private final StandbyTopic sites;
     private final HoldTopic holds;
-    private final RecipientTopic recipients;
     private final GroupTopic groups;
     private final DomainTopic domains;
     private final FiguresTopic figures;
@@ -242,9 +234,6 @@ public final class MailboxNode implements AutoCloseable {
                         settings.site(),
                         new StandbyTopic.Neighbours(access, events, tasks, transfers, past));
         holds = newHoldTopic(site);
-        recipients =
-                new RecipientTopic(
-                        core, () -> site.site().known().serves(), site.formers()::lastDue);
         encryption =
                 new EncryptionTopic(
                         core,
@@ -348,6 +337,10 @@ public final class MailboxNode implements AutoCloseable {
     private EvidenceTopic newEvidenceTopic() {
         return EvidenceTopic.of(
                 core, holds.approvals(), files.files(), process.data(), sites::lastUnrescued);
+    }
+
+    private UpkeepTopic newUpkeepTopic() {
+        return UpkeepTopic.of(core, process.search(), listing, walks.accounts());
     }
 
     private SieveTopic newSieveTopic() {

@@ -101,14 +101,16 @@ record FromFields(String header) {
     }
 
     private Stream<String> mentionedDomains() {
-        Stream<String> readings =
-                values().stream()
-                        .flatMap(it ->
-                                Stream.concat(
-                                        Stream.of(
-                                                it, utf8(it), EncodedWords.decode(new RawText(it))),
-                                        authors(it).map(Author::address)));
-        return readings.flatMap(BETWEEN_DOMAINS::splitAsStream).filter(it -> it.indexOf('.') > 0);
+        return values().stream()
+                .flatMap(FromFields::readings)
+                .flatMap(BETWEEN_DOMAINS::splitAsStream)
+                .filter(it -> it.indexOf('.') > 0);
+    }
+
+    private static Stream<String> readings(String value) {
+        return Stream.concat(
+                Stream.of(value, utf8(value), EncodedWords.decode(new RawText(value))),
+                authors(value).map(Author::address));
     }
 
     private static Stream<Author> authors(String value) {

@@ -64,12 +64,7 @@ final class ChangeCodec {
                             .setUids(UidSetCodec.encode(it.changed()))
                             .setChange(FlagCodec.encode(it.change()))
                             .setRefused(UidSetCodec.encode(it.refused()));
-            case Change.MessagesExpunged it ->
-                    entry.getMessagesExpungedBuilder()
-                            .setExpired(it.isExpiry())
-                            .setForwarded(it.isOfForward())
-                            .setMailboxId(it.mailbox().value())
-                            .setUids(UidSetCodec.encode(it.uids()));
+            case Change.MessagesExpunged it -> entry.setMessagesExpunged(encode(it));
             case Change.MessagesCopied it -> entry.setMessagesCopied(encode(it));
             case Change.MessagesMoved it -> entry.setMessagesMoved(encode(it.asCopied()));
             case Change.UidValidityRenewed it -> entry.setUidValidityRenewed(encode(it));
@@ -125,6 +120,15 @@ final class ChangeCodec {
                                 .setOwnSeen(it.hasOwnSeen())
                                 .build())
                 .toList();
+    }
+
+    private static EntryProto.MessagesExpunged encode(Change.MessagesExpunged change) {
+        return EntryProto.MessagesExpunged.newBuilder()
+                .setExpired(change.isExpiry())
+                .setForwarded(change.isOfForward())
+                .setMailboxId(change.mailbox().value())
+                .setUids(UidSetCodec.encode(change.uids()))
+                .build();
     }
 
     private static EntryProto.MessagesAppended encode(Change.MessagesAppended change) {

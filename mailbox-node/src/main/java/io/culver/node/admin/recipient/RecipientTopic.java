@@ -21,7 +21,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +45,7 @@ public final class RecipientTopic implements Topic {
     private final WaitingPeriod period;
     private final MissingAccounts missing;
     private final WaitingAddresses addresses;
-    private final BooleanSupplier serves;
+    private final Sites sites;
     private final Clock clock;
 
     /** As last checked. */
@@ -55,18 +54,21 @@ public final class RecipientTopic implements Topic {
     private volatile boolean mayHaveAddresses = true;
     private volatile boolean hasWarned;
 
-    /**
-     * @param serves false at a standby
-     * @param replaced when the latest site was replaced whose rescue is due
-     */
-    public RecipientTopic(
-            MailboxService core, BooleanSupplier serves, Supplier<Optional<Instant>> replaced) {
+    /** What this site knows of the others. */
+    public interface Sites {
+        boolean servesNoUsers();
+
+        /** When the latest site was replaced whose rescue is due. */
+        Optional<Instant> lastDue();
+    }
+
+    public RecipientTopic(MailboxService core, Sites sites) {
         AccountStore store = core.accounts().store();
-        this.serves = serves;
+        this.sites = sites;
         clock = core.node().clock();
         recipients = core.accounts().recipients();
         period = new WaitingPeriod(store.registry(), clock);
-        missing = new MissingAccounts(store.directory(), period, replaced, clock);
+        missing = new MissingAccounts(store.directory(), period, sites::lastDue, clock);
         addresses = new WaitingAddresses(store.registry());
         recipients.doubtBy(this::defers);
         core.accounts().domains().watch((_, after) -> isMade -> changed(isMade, after.isPresent()));
@@ -119,7 +121,7 @@ public final class RecipientTopic implements Topic {
     /** Reads the period, and scans nothing. */
     List<Wait> check() {
         missing.forgetPeriod();
-        List<Wait> waits = serves.getAsBoolean() ? missing.waitsAsScanned() : List.of();
+        List<Wait> waits = sites.servesNoUsers() ? List.of() : missing.waitsAsScanned();
         reported = waits;
         if (!waits.isEmpty()) {
             mayHaveAddresses = true;

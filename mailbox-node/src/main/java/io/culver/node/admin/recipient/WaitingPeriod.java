@@ -1,6 +1,7 @@
 package io.culver.node.admin.recipient;
 
 import io.culver.accounts.store.Registry;
+import io.culver.model.time.Clocks;
 import io.culver.node.frame.api.Table;
 import java.time.Clock;
 import java.time.Duration;
@@ -53,6 +54,6 @@ public final class WaitingPeriod {
     }
 
     boolean hasPassed(Duration time, Instant since) {
-        return !clock.instant().isBefore(since.plus(time));
+        return Clocks.steady(clock).hasPassed(time, since);
     }
 }

@@ -13,6 +13,7 @@ import io.culver.model.MailException;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
 import io.culver.node.admin.cluster.Upgrade;
+import io.culver.node.admin.recipient.RecipientTopic;
 import io.culver.node.feature.past.PastTopic;
 import io.culver.node.feature.standby.follower.ReinitWalk;
 import io.culver.node.feature.standby.follower.ShippedHolds;
@@ -59,7 +60,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** This site and the other one. */
-public final class StandbyTopic implements Topic {
+public final class StandbyTopic implements Topic, RecipientTopic.Sites {
     public static final Commands<StandbyTopic> COMMANDS =
             new Commands<>(
                     List.of(
@@ -216,6 +217,7 @@ public final class StandbyTopic implements Topic {
     }
 
     /** Whether this site is a standby or a former primary. Reads nothing. */
+    @Override
     public boolean servesNoUsers() {
         return !node.here().site().known().serves();
     }
@@ -305,6 +307,11 @@ public final class StandbyTopic implements Topic {
     @Override
     public void close() {
         node.close();
+    }
+
+    @Override
+    public Optional<Instant> lastDue() {
+        return node.here().formers().lastDue();
     }
 
     public Optional<Instant> lastUnrescued() {
