@@ -1,6 +1,4 @@
-/**
- * Mail for unknown addresses, which waits in the MTA while the store may lack accounts. ADR 0119
- */
+/** Mail for unknown addresses, which waits in the MTA while the store may lack accounts. */
 @NullMarked
 package io.culver.node.admin.recipient;
 
