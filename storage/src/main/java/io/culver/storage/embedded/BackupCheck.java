@@ -3,6 +3,7 @@ package io.culver.storage.embedded;
 import io.culver.file.PrivateFiles;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.storage.StoreNotes;
 import io.culver.storage.UnusableStoreException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -36,7 +37,7 @@ public final class BackupCheck {
     private static final String VALUES = "[0-9]+\\.(sst|blob)";
     private static final String RECORDS = "CURRENT|MANIFEST-[0-9]+|[0-9]+\\.log";
     private static final Pattern LINE =
-            Pattern.compile("[0-9a-f]+ (FORMAT|rocksdb/(" + RECORDS + "))");
+            Pattern.compile("[0-9a-f]+ (FORMAT|PARENT|rocksdb/(" + RECORDS + "))");
 
     /** Damaged files that a failure names: its text must fit into a header of gRPC. */
     private static final int NAMED = 10;
@@ -156,6 +157,10 @@ public final class BackupCheck {
             lines.append(line(file)).append('\n');
         }
         lines.append(line(StoreFormat.file(directory))).append('\n');
+        Path parent = new NoteFiles(directory).file(StoreNotes.Note.PARENT);
+        if (Files.exists(parent)) {
+            lines.append(line(parent)).append('\n');
+        }
         PrivateFiles.write(directory.resolve(Recovery.BACKUP), lines.toString());
     }
 

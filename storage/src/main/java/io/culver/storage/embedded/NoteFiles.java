@@ -73,7 +73,7 @@ record NoteFiles(Path directory) implements StoreNotes {
         return "delete the file " + file(Note.SUCCESSOR).toAbsolutePath().normalize();
     }
 
-    private Path file(Note note) {
+    Path file(Note note) {
         return directory.resolve(note.name());
     }
 

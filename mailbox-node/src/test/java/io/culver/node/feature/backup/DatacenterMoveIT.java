@@ -51,7 +51,7 @@ class DatacenterMoveIT {
     private static final MailboxName EARLY = new MailboxName("early");
     private static final MailboxName LATE = new MailboxName("late");
     private static final String REPLICATE =
-            "ALTER KEYSPACE moving WITH replication = {'class': 'NetworkTopologyStrategy', 'old': 1, 'new': %s}";
+            "%s KEYSPACE moving WITH replication = {'class': 'NetworkTopologyStrategy', 'old': 1, 'new': %s}";
 
     @TempDir private Path folder;
 
@@ -63,10 +63,9 @@ class DatacenterMoveIT {
         List<CassandraProcess> ring = CassandraNode.ring(2, settings::get);
         try (CassandraProcess former = ring.getFirst();
                 CassandraProcess home = ring.getLast();
-                CqlSession operator = connect(home)) {
-            run(
-                    operator,
-                    "CREATE KEYSPACE moving WITH replication = {'class': 'NetworkTopologyStrategy', 'old': 1, 'new': 1}");
+                CqlSession there = connect(former, "old");
+                CqlSession operator = connect(home, "new")) {
+            replicate(there, operator, "CREATE", 1);
             AccountState ada;
             AccountState bob;
             try (Store old = open(former, "old")) {
@@ -74,10 +73,10 @@ class DatacenterMoveIT {
                 List.of(ADA, BOB).forEach(it -> old.accountLog().create(it, Head.EMPTY));
                 List.of(ADA, BOB).forEach(it -> create(old, it, EARLY));
                 eventually(() -> run(operator, "SELECT seq FROM moving.account_log") == 4);
-                run(operator, REPLICATE.formatted(0));
+                replicate(there, operator, "ALTER", 0);
                 ada = create(old, ADA, LATE);
                 bob = create(old, BOB, LATE);
-                run(operator, REPLICATE.formatted(1));
+                replicate(there, operator, "ALTER", 1);
                 assertEquals(4, run(operator, "SELECT seq FROM moving.account_log"));
                 assertEquals(Optional.empty(), old.marks().succession().check());
 
@@ -104,6 +103,17 @@ class DatacenterMoveIT {
                 assertEquals(Optional.empty(), moved.marks().succession().check());
             }
         }
+    }
+
+    /** The driver does not wait for the other datacenter to learn of a change of the schema. */
+    private static void replicate(CqlSession old, CqlSession home, String verb, int replicas) {
+        run(old, REPLICATE.formatted(verb, replicas));
+        String select =
+                "SELECT replication FROM system_schema.keyspaces WHERE keyspace_name = 'moving'";
+        eventually(() ->
+                home.execute(select).all().stream()
+                        .map(it -> it.getMap("replication", String.class, String.class))
+                        .anyMatch(it -> it.getOrDefault("new", "0").equals("" + replicas)));
     }
 
     /** Not before Cassandra has noticed that the former datacenter is down. */
@@ -153,14 +163,14 @@ class DatacenterMoveIT {
         return owner.current();
     }
 
-    private static CqlSession connect(CassandraProcess node) {
+    private static CqlSession connect(CassandraProcess node, String datacenter) {
         return CqlSession.builder()
                 .addContactPoint(node.contactPoint())
-                .withLocalDatacenter("new")
+                .withLocalDatacenter(datacenter)
                 .build();
     }
 
-    /** Runs a statement in the new datacenter, and returns the number of its rows. */
+    /** Runs a statement in the session's datacenter, and returns the number of its rows. */
     @CanIgnoreReturnValue
     private static int run(CqlSession session, String cql) {
         return session.execute(
