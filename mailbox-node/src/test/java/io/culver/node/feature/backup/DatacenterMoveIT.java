@@ -50,8 +50,6 @@ class DatacenterMoveIT {
     private static final AccountId BOB = new AccountId(new UUID(2, 2));
     private static final MailboxName EARLY = new MailboxName("early");
     private static final MailboxName LATE = new MailboxName("late");
-    private static final String REPLICATE =
-            "%s KEYSPACE moving WITH replication = {'class': 'NetworkTopologyStrategy', 'old': 1, 'new': %s}";
 
     @TempDir private Path folder;
 
@@ -107,7 +105,10 @@ class DatacenterMoveIT {
 
     /** The driver does not wait for the other datacenter to learn of a change of the schema. */
     private static void replicate(CqlSession old, CqlSession home, String verb, int replicas) {
-        run(old, REPLICATE.formatted(verb, replicas));
+        run(
+                old,
+                "%s KEYSPACE moving WITH replication = {'class': 'NetworkTopologyStrategy', 'old': 1, 'new': %s}"
+                        .formatted(verb, replicas));
         String select =
                 "SELECT replication FROM system_schema.keyspaces WHERE keyspace_name = 'moving'";
         eventually(() ->
