@@ -8,6 +8,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.sieve.SeenIds;
+import io.culver.model.time.Clocks;
 import io.culver.sieve.delivery.Action;
 import io.culver.sieve.delivery.Delivery;
 import io.culver.sieve.delivery.Outcome;
@@ -218,7 +219,7 @@ final class FilteredDelivery {
     }
 
     private void reply(Action.Reply reply) {
-        if (replies.begin(keyInProcess(reply), reply.interval(), clock.instant())
+        if (replies.begin(keyInProcess(reply), reply.interval(), Clocks.monotonic(clock).instant())
                 && isFirst(reply)) {
             outgoing.replyLater(reply, delivery, failure -> notReplied(reply, failure));
         }

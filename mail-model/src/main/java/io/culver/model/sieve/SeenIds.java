@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.culver.model.AnnotationName;
 import io.culver.model.Octets;
+import io.culver.model.time.ClockHistory;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,6 +29,9 @@ public final class SeenIds {
      * have room for the 1,000 replies that RFC 5230 §4.2 requires.
      */
     public static final int MAX_EACH = 90;
+
+    /** The longest time for which an id is remembered. */
+    public static final Duration LONGEST = Duration.ofDays(90);
 
     private static final String TOP = "/private/vendor/culver/sieve/seen/";
 
@@ -69,15 +74,18 @@ public final class SeenIds {
                                 Map.Entry::getKey, it -> Optional.of(write(it.getValue()))));
     }
 
-    /** Ignores lines that are malformed. */
+    /**
+     * Ignores lines that are malformed, and expiries so late that a wrong clock has stored them.
+     */
     private static Map<String, Instant> read(Octets value, Instant now) {
         Map<String, Instant> expiries = new TreeMap<>();
+        Instant latest = now.plus(LONGEST).plus(ClockHistory.TOLERANCE);
         new String(value.toArray(), US_ASCII)
                 .lines()
                 .filter(line -> line.matches("[0-9a-f]{32} [0-9]{1,11}"))
                 .forEach(line -> {
                     Instant expiry = Instant.ofEpochSecond(Long.parseLong(line.substring(33)));
-                    if (expiry.isAfter(now)) {
+                    if (expiry.isAfter(now) && expiry.isBefore(latest)) {
                         expiries.put(line.substring(0, 32), expiry);
                     }
                 });

@@ -37,6 +37,14 @@ class SeenIdsTest {
     }
 
     @Test
+    void forgetsWhatAClockHasStoredThatWasFarAhead() {
+        String key = add("<1@example.com>", Duration.ofMinutes(1));
+
+        assertEquals(Set.of(key), SeenIds.keys(annotations, NOW.minus(Duration.ofDays(1))));
+        assertEquals(Set.of(), SeenIds.keys(annotations, NOW.minus(Duration.ofDays(365))));
+    }
+
+    @Test
     @Tag("slow")
     void forgetsWhatExpiresFirstIfThereAreTooMany() {
         String longest = add("first", Duration.ofDays(90));

@@ -7,6 +7,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Undelivered;
+import io.culver.model.sieve.SeenIds;
 import io.culver.proto.AttemptCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.FiltersGrpc;
@@ -19,7 +20,6 @@ import io.culver.proto.mailbox.v1.RememberResponse;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /** The gRPC service {@code culver.mailbox.v1.Filters}. */
 public final class FiltersGrpcService extends FiltersGrpc.FiltersImplBase {
     private static final int REMEMBERED_AT_ONCE = 100;
-    private static final long SECONDS_MAX = Duration.ofDays(90).toSeconds();
+    private static final long SECONDS_MAX = SeenIds.LONGEST.toSeconds();
     private static final Pattern KEY = Pattern.compile("[0-9a-f]{32}");
 
     private final AccountOwners owners;

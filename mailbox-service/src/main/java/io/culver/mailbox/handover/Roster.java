@@ -152,8 +152,8 @@ public final class Roster {
 
     /** Oldest first. */
     public synchronized List<Loss> losses() {
-        Instant oldest = clock.instant().minus(MEMORY);
-        losses.removeIf(it -> it.time.isBefore(oldest));
+        Instant now = clock.instant();
+        losses.removeIf(it -> Duration.between(it.time, now).abs().compareTo(MEMORY) > 0);
         return List.copyOf(losses);
     }
 

@@ -138,7 +138,12 @@ final class Removals implements LogReceiver {
 
     private boolean hasEnded(Count it, Instant now) {
         return it.messages >= large
-                ? now.isAfter(it.last.plus(QUIET)) || now.isAfter(it.first.plus(LONGEST_WAIT))
-                : now.isAfter(it.last.plus(PastLimits.LOSS_PAUSE));
+                ? isFurther(it.last, QUIET, now) || isFurther(it.first, LONGEST_WAIT, now)
+                : isFurther(it.last, PastLimits.LOSS_PAUSE, now);
+    }
+
+    /** In either direction, as the clock may have been set back. */
+    private static boolean isFurther(Instant time, Duration distance, Instant now) {
+        return Duration.between(time, now).abs().compareTo(distance) > 0;
     }
 }

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.DirectorySlice;
+import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.contents.Upload;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.ExpiryPeriod;
 import io.culver.mailbox.store.ExpirySetting;
 import io.culver.mailbox.store.Store;
@@ -27,6 +29,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.Octets;
 import io.culver.model.OpId;
 import io.culver.node.admin.cluster.CatchUp;
 import io.culver.node.admin.cluster.ShowCluster;
@@ -34,6 +37,7 @@ import io.culver.testkit.ManualClock;
 import io.culver.testkit.WrongClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -258,6 +262,20 @@ class WrongClockTest {
         assertTrue(hasAda() && isStored(draft));
         runDays(2);
         assertFalse(hasAda() || isStored(draft));
+    }
+
+    @Test
+    void aDamagedHeartbeatDoesNotEndTheProtection() {
+        EmailId draft = delete();
+        clock.setAhead(YEAR);
+        Registry registry = store.accounts().registry();
+        Registry.Row row = registry.find(CoreSections.STORE.at().text(), "heartbeat").orElseThrow();
+        assertTrue(
+                registry.replace(
+                        row, Octets.wrap("clocks=1;2".getBytes(StandardCharsets.US_ASCII))));
+        runDays(2);
+
+        assertAllIsKept(draft);
     }
 
     @Test
