@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import io.culver.model.time.Clocks;
+import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Set;
@@ -20,13 +21,12 @@ class ClockUseTest {
     /** These compare by the distance in either direction, so a step only repeats some work. */
     private static final Set<String> IN_EITHER_DIRECTION = Set.of("RoleNotices", "StoreWatch");
 
+    private static final Set<String> CLOCKS =
+            Set.of(Clock.class.getName(), InstantSource.class.getName());
+
     @Test
     void cachesAgeByAClockThatIsNeverSetBack() {
-        assertEquals(
-                Set.of(),
-                withoutClocks(it ->
-                        it.getMethodCallsFromSelf().stream()
-                                .anyMatch(call -> call.getName().equals("ticker"))));
+        assertEquals(Set.of(), withoutClocks(it -> setsTicker(it) && readsClock(it)));
     }
 
     @Test
@@ -34,6 +34,10 @@ class ClockUseTest {
         assertEquals(
                 new TreeSet<>(IN_EITHER_DIRECTION),
                 withoutClocks(it -> remembersTime(it) && readsClock(it)));
+    }
+
+    private static boolean setsTicker(JavaClass type) {
+        return type.getMethodCallsFromSelf().stream().anyMatch(it -> it.getName().equals("ticker"));
     }
 
     private static boolean remembersTime(JavaClass type) {
@@ -45,7 +49,7 @@ class ClockUseTest {
 
     private static boolean readsClock(JavaClass type) {
         return type.getMethodCallsFromSelf().stream()
-                .anyMatch(it -> it.getTargetOwner().isAssignableTo(InstantSource.class));
+                .anyMatch(it -> CLOCKS.contains(it.getTargetOwner().getName()));
     }
 
     private static Set<String> withoutClocks(Predicate<JavaClass> filter) {

@@ -38,9 +38,13 @@ public record Countdown(Instant began, Instant seen, long seconds) {
         return daysLeft() == 0;
     }
 
-    /** Also without the shorter jumps and outages, which this record cannot tell from time. */
+    /**
+     * Also without the shorter jumps and outages, which this record cannot tell from time. Its own
+     * count holds if it began at a clock that was ahead.
+     */
     public boolean isOver(SteadyClock clock) {
-        return isOver() && clock.hasPassed(LENGTH, began);
+        boolean wasAhead = began.isAfter(seen.minusSeconds(seconds));
+        return isOver() && (wasAhead || clock.hasPassed(LENGTH, began));
     }
 
     /** Rounded up. */
