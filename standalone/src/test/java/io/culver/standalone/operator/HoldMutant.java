@@ -3,7 +3,6 @@ package io.culver.standalone.operator;
 import static io.culver.standalone.operator.Mutation.answering;
 import static io.culver.standalone.operator.Mutation.omitting;
 
-import java.lang.classfile.CodeBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -75,11 +74,7 @@ enum HoldMutant {
     ENDS_A_HOLD_AT_ONCE(
             Story.EXPUNGE,
             Officers.LOST,
-            new Mutation(
-                    "node.feature.hold.store.Countdown",
-                    "isOver",
-                    "daysLeft",
-                    CodeBuilder::lconst_0)),
+            answering("node.feature.hold.Releases", "counted", "isOver", true)),
     NEVER_ENDS_A_HOLD(
             Story.DELETE,
             "the stores differ",
