@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** STYLE.md §6: what a process remembers of time does not depend on the time of day. ADR 0123 */
+/** STYLE.md §6: what a process remembers of time does not depend on the time of day. ADR 0125 */
 @Tag("slow")
 class ClockUseTest {
     /** These compare by the distance in either direction, so a step only repeats some work. */

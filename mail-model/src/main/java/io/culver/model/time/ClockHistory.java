@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * What the clocks of a store's nodes have shown, while the store has run. It does not judge which
- * clock was right. All numbers are milliseconds. ADR 0123
+ * clock was right. All numbers are milliseconds. ADR 0125
  *
  * @param counted the time for which any node has run
  * @param eras those that ended first come first

@@ -5,7 +5,7 @@ import java.time.Instant;
 
 /**
  * Measures the age of stored times by the time that Culver has seen pass. Jumps of the clock count
- * as nothing, and so do outages. Thread-safe. ADR 0123
+ * as nothing, and so do outages. Thread-safe. ADR 0125
  */
 @FunctionalInterface
 public interface SteadyClock {

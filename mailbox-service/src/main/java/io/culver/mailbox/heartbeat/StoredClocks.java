@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The field of the heartbeat's row that has the history of the steady clock. ADR 0123 */
+/** The field of the heartbeat's row that has the history of the steady clock. ADR 0125 */
 final class StoredClocks {
     private static final String FIELD = "clocks=";
 

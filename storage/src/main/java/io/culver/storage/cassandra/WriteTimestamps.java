@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 /**
  * The timestamps of plain writes: by this machine's clock, unless no Cassandra node agrees with it.
  * Then they follow the ring. A deletion from a clock that is ahead would hide all later writes of
- * its rows, and one from a clock that is behind would delete nothing. Thread-safe. ADR 0123
+ * its rows, and one from a clock that is behind would delete nothing. Thread-safe. ADR 0125
  */
 public final class WriteTimestamps implements TimestampGenerator {
     /** The most by which clocks may differ. */

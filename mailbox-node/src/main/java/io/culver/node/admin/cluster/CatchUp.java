@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** Can be repeated. The date keeps a wrong clock from being confirmed unseen. ADR 0123 */
+/** Can be repeated. The date keeps a wrong clock from being confirmed unseen. ADR 0125 */
 @Description(
         name = "cluster catch-up",
         audit = "catch-up-purging",
