@@ -124,7 +124,7 @@ class ConfigFileTest {
                     "127.0.0.1:9042",
                     "datacenter1",
                     "culver",
-                    1,
+                    0,
                     "",
                     "",
                     "",
