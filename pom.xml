@@ -73,7 +73,6 @@
     <google-java-format.version>2.0.0</google-java-format.version>
     <grpc.version>1.86.0</grpc.version>
     <jackson.version>3.3.1</jackson.version>
-    <jetbrains-annotations.version>17.0.0</jetbrains-annotations.version>
     <jsoup.version>1.24.1</jsoup.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jte.version>3.2.5</jte.version>

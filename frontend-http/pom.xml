@@ -13,7 +13,8 @@
 
   <properties>
     <!-- Javac would warn that no processor claims the annotations of JUnit and JSpecify. -->
-    <culver.lint>all,-path,-processing</culver.lint>
+    <!-- Classes of Micronaut have annotations of JetBrains, which it does not depend on. -->
+    <culver.lint>all,-path,-processing,-classfile</culver.lint>
   </properties>
 
   <dependencies>
@@ -52,13 +53,6 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
-    </dependency>
-    <!-- Classes of Micronaut have these annotations, which it does not depend on. Only javac reads them. -->
-    <dependency>
-      <groupId>org.jetbrains</groupId>
-      <artifactId>annotations</artifactId>
-      <version>${jetbrains-annotations.version}</version>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.micronaut</groupId>
