@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * Chooses an envelope sender with which a redirected message passes SPF, but which never makes an
- * unproven From of our own domain pass DMARC.
+ * unproven From of our own domain pass DMARC. ADR 0127
  *
  * @param host stands for the MTA's name, which SPF checks if there is no sender. RFC 7208 §2.4
  * @param original the header with which the message has come, one character for each octet

@@ -253,7 +253,7 @@ public sealed interface Change {
 
     /**
      * Whether it adds or expunges a message that a filter has forwarded without a copy. Both are in
-     * one commit, so no user sees the message, and neither is news to anybody.
+     * one commit, so no user sees the message, and neither is news to anybody. ADR 0127
      */
     default boolean isOfForward() {
         return false;

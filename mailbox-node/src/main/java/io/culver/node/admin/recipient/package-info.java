@@ -1,4 +1,6 @@
-/** Mail for unknown addresses, which waits in the MTA while the store may lack accounts. */
+/**
+ * Mail for unknown addresses, which waits in the MTA while the store may lack accounts. ADR 0126
+ */
 @NullMarked
 package io.culver.node.admin.recipient;
 
