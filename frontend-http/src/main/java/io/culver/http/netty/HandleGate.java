@@ -1,6 +1,6 @@
 package io.culver.http.netty;
 
-import io.culver.file.FileHandles;
+import io.culver.model.share.FileHandles;
 import io.micronaut.http.server.netty.NettyServerCustomizer;
 import io.micronaut.runtime.server.EmbeddedServer;
 import io.netty.channel.Channel;

@@ -1,10 +1,10 @@
 package io.culver.http.netty;
 
-import io.culver.file.FileHandles;
 import io.culver.http.web.HttpLimits;
 import io.culver.http.web.Site;
 import io.culver.model.HeapShare;
 import io.culver.model.Network;
+import io.culver.model.share.FileHandles;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.http.server.netty.NettyEmbeddedServer;
 import io.micronaut.http.server.netty.NettyEmbeddedServerFactory;

@@ -1,6 +1,6 @@
 package io.culver.imap.netty;
 
-import io.culver.file.FileHandles;
+import io.culver.model.share.FileHandles;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

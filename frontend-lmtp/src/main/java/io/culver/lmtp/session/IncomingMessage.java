@@ -1,7 +1,6 @@
 package io.culver.lmtp.session;
 
 import io.culver.file.FailedWrites;
-import io.culver.file.FileHandles;
 import io.culver.file.PrivateFiles;
 import io.culver.file.Volume;
 import io.culver.lmtp.limits.LmtpLimits;
@@ -10,6 +9,7 @@ import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.store.Content;
 import io.culver.model.DataSize;
 import io.culver.model.Sha256;
+import io.culver.model.share.FileHandles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.culver.lmtp.socket;
 
-import io.culver.file.FileHandles;
 import io.culver.lmtp.limits.QuestionLimits;
 import io.culver.model.BindFailure;
+import io.culver.model.share.FileHandles;
 import io.culver.proto.client.Backoff;
 import java.io.IOException;
 import java.io.UncheckedIOException;

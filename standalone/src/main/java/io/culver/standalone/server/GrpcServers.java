@@ -1,7 +1,7 @@
 package io.culver.standalone.server;
 
-import io.culver.file.FileHandles;
 import io.culver.model.BindFailure;
+import io.culver.model.share.FileHandles;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.StoppingNodes;
 import io.culver.proto.mailbox.v1.ProbesGrpc;

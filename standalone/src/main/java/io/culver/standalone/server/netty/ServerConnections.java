@@ -1,7 +1,7 @@
 package io.culver.standalone.server.netty;
 
-import io.culver.file.FileHandles;
 import io.culver.http.netty.HandleGate;
+import io.culver.model.share.FileHandles;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;

@@ -1,4 +1,4 @@
-package io.culver.file;
+package io.culver.model.share;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,4 +1,4 @@
-package io.culver.file;
+package io.culver.model.share;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
