@@ -5,6 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
@@ -33,7 +34,10 @@ public final class DurableFiles {
      */
     private static boolean isImpossible(IOException failure) {
         String error = String.valueOf(failure.getMessage());
-        if (failure instanceof AccessDeniedException || error.endsWith("not supported")) {
+        // A zip file does not find a directory that is opened as a file.
+        if (failure instanceof AccessDeniedException
+                || failure instanceof NoSuchFileException
+                || error.endsWith("not supported")) {
             return true;
         }
         try (FileChannel device = FileChannel.open(Path.of("/dev/null"))) {
