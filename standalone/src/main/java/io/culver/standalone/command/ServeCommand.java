@@ -1,6 +1,7 @@
 package io.culver.standalone.command;
 
 import io.culver.standalone.config.ConfigFile;
+import io.culver.standalone.server.ChangedDefaults;
 import io.culver.standalone.server.ConfigurationCheck;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.StoredKeysCheck;
@@ -95,6 +96,10 @@ public final class ServeCommand implements Callable<Integer> {
         }
         if (isCheck) {
             ConfigurationCheck.run(values);
+            for (String note : ChangedDefaults.of(values, checksStore)) {
+                spec.commandLine().getErr().println("note: " + note);
+            }
+            spec.commandLine().getErr().flush();
             if (checksStore) {
                 spec.commandLine().getOut().println(StoredKeysCheck.run(values));
             }

@@ -1,0 +1,53 @@
+package io.culver.standalone.server;
+
+import io.culver.imap.limits.FrontendLimits;
+import io.culver.model.share.FileHandles;
+import io.culver.standalone.config.Role;
+import io.culver.standalone.config.Settings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The defaults that differ from those of the last release, and can stop an installation that has
+ * relied on them. The release notes have the same list.
+ */
+public final class ChangedDefaults {
+    private ChangedDefaults() {}
+
+    /**
+     * A sentence with its step for each change that concerns this configuration and this process.
+     *
+     * @param checksStore whether Cassandra's nodes are asked, too
+     */
+    public static List<String> of(Map<String, Object> values, boolean checksStore) {
+        return of(values, checksStore, FileHandles.OF_THIS_PROCESS);
+    }
+
+    static List<String> of(Map<String, Object> values, boolean checksStore, FileHandles handles) {
+        List<String> notes = new ArrayList<>();
+        try (Settings settings = Settings.of(values)) {
+            Role role = Role.parse(settings.server().role());
+            boolean isAll = role == Role.ALL;
+            boolean opensCassandra =
+                    (isAll || role == Role.MAILBOX)
+                            && settings.server().store().equals("cassandra");
+            if (opensCassandra && !checksStore) {
+                notes.add(
+                        "a Cassandra that can lose mail gets no new keyspace, and raises a critical alert; add --with-store to check yours");
+            }
+            int clients = handles.clients().size();
+            if ((isAll || role == Role.FRONTEND_IMAP) && clients < FrontendLimits.CONNECTIONS) {
+                notes.add(
+                        "the limit of open files admits %s connections of mail clients; for more, raise the service's hard limit"
+                                .formatted(clients));
+            }
+            boolean forwards = (isAll || role == Role.LMTP) && !settings.lmtp().relay().isEmpty();
+            if (forwards && settings.filters().redirectSender().equals("auto")) {
+                notes.add(
+                        "forwards leave under the user's address; if your MTA rewrites senders, or gives Culver internal addresses, set culver.sieve.redirect-sender to 'sender'");
+            }
+        }
+        return notes;
+    }
+}

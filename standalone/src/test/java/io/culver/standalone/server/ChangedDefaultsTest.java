@@ -1,0 +1,43 @@
+package io.culver.standalone.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.model.share.FileHandles;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What {@code serve --check} names before an upgrade. */
+class ChangedDefaultsTest {
+    private static final FileHandles PLENTY = FileHandles.of(Integer.MAX_VALUE, 2);
+    private static final FileHandles FEW = FileHandles.of(1_024, 2);
+
+    @Test
+    void namesCassandraUnlessItsNodesAreAsked() {
+        Map<String, Object> values = Map.of("culver.store", "cassandra");
+        assertNames("--with-store", ChangedDefaults.of(values, false, PLENTY));
+        assertEquals(List.of(), ChangedDefaults.of(values, true, PLENTY));
+    }
+
+    @Test
+    void namesALowLimitOfOpenFilesWhereClientsConnect() {
+        assertNames("admits 231 connections", ChangedDefaults.of(Map.of(), false, FEW));
+        assertEquals(List.of(), ChangedDefaults.of(Map.of("culver.role", "search"), false, FEW));
+    }
+
+    @Test
+    void namesTheSenderOfForwardsUnlessAnotherIsChosen() {
+        String relay = "culver.lmtp.relay";
+        String key = "culver.sieve.redirect-sender";
+        assertNames(key, ChangedDefaults.of(Map.of(relay, "127.0.0.1:25"), false, PLENTY));
+        assertEquals(
+                List.of(),
+                ChangedDefaults.of(Map.of(relay, "127.0.0.1:25", key, "sender"), false, PLENTY));
+    }
+
+    private static void assertNames(String text, List<String> notes) {
+        assertEquals(1, notes.size(), notes::toString);
+        assertTrue(notes.getFirst().contains(text), notes::toString);
+    }
+}
