@@ -82,7 +82,7 @@ enum HoldMutant {
     SEARCHES_NO_TEXT(
             Story.SEARCH,
             "a search differs",
-            answering("node.feature.hold.evidence.Match", "of", "matchesText", false)),
+            answering("node.feature.hold.evidence.Match", "of", "matches", false)),
     ACCEPTS_OWN_APPROVALS(
             Story.SEARCH,
             "two eyes suffice",
