@@ -31,7 +31,7 @@ public final class CommandGroups implements IHelpSectionRenderer {
                     Group.of("Survive the loss of a disk or site", "backup restore recover site"),
                     Group.of(
                             "Operate a server or cluster",
-                            "cluster task search objects certificates dialogue"),
+                            "cluster task search objects recipient certificates dialogue"),
                     Group.of("Connect other programs", "event receiver caller file"));
 
     private static final int INDENT = 2;
