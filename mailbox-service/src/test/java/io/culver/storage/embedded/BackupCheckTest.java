@@ -14,6 +14,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.storage.StoreBackup;
+import io.culver.storage.UnusableStoreException;
 import io.culver.testkit.disk.FileDamage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +99,7 @@ class BackupCheckTest {
         Executable check = new BackupCheck(sound)::run;
         for (Path file : FileDamage.filesIn(isEarlier ? DataDirectory.database(sound) : sound)) {
             if (String.valueOf(file.getFileName()).matches("OPTIONS.*|BACKUP")) {
-                continue; // no start reads them
+                continue; // they have no checksum
             }
             byte[] octets = Files.readAllBytes(file);
             FileDamage.flip(file, octets.length / 2, 0);
@@ -129,6 +130,27 @@ class BackupCheckTest {
         FileDamage.setLength(manifest, RecordFile.read(manifest, _ -> true).readable());
 
         assertNames(manifest, new BackupCheck(sound)::run);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noStoreOpensOnACutManifest(boolean isEarlier) throws IOException {
+        if (isEarlier) {
+            Files.writeString(sound.resolve(Recovery.BACKUP), "");
+        }
+        Path manifest = FileDamage.last(sound, "MANIFEST-.*");
+        byte[] octets = Files.readAllBytes(manifest);
+        for (int length = octets.length - 1; length > 0; length -= 97) {
+            FileDamage.setLength(manifest, length);
+            assertThrows(
+                    UnusableStoreException.class,
+                    () -> EmbeddedStore.open(EmbeddedConfig.in(sound)).close());
+        }
+
+        Files.write(manifest, octets);
+        try (Store restored = EmbeddedStore.open(EmbeddedConfig.in(sound))) {
+            assertTrue(restored.accountLog().head(new AccountId(new UUID(1, 1))).isPresent());
+        }
     }
 
     private static void assertNames(Path file, Executable work) {

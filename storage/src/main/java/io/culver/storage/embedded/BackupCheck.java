@@ -72,13 +72,24 @@ public final class BackupCheck {
         if (Files.notExists(StoreFormat.file(directory))) {
             throw refusal(StoreFormat.file(directory) + " is missing: the backup is unfinished");
         }
-        requireListed();
+        requireListed(directory);
         var _ = StoreFormat.read(directory);
         List<Path> damaged = damagedValues(DamagedFiles::isSound);
         if (!damaged.isEmpty()) {
             throw refusal(damaged(damaged));
         }
         requireComplete();
+    }
+
+    /** The same for manifest and logs alone, which takes no time in a large store. */
+    void requireRecords() throws IOException {
+        requireListed(files);
+        requireComplete();
+    }
+
+    /** Whether a Culver has opened it. */
+    boolean hasRun() {
+        return Files.exists(files.resolve("LOCK"));
     }
 
     /** The tables and blob files that fail a test. */
@@ -118,7 +129,7 @@ public final class BackupCheck {
             }
         }
         // Only a store that has run can have the remains of a crash.
-        if (Files.notExists(files.resolve("LOCK"))
+        if (!hasRun()
                 && (found.torn().stream().anyMatch(it -> it.path().equals(manifest))
                         || !needed.containsAll(DataDirectory.tables(files)))) {
             throw refusal("the end of " + manifest + " is missing");
@@ -164,13 +175,16 @@ public final class BackupCheck {
         PrivateFiles.write(directory.resolve(Recovery.BACKUP), lines.toString());
     }
 
-    private void requireListed() throws IOException {
+    private void requireListed(Path below) throws IOException {
         Path list = directory.resolve(Recovery.BACKUP);
         for (String line : (isMarked() ? DataDirectory.text(list) : "").lines().toList()) {
             if (!LINE.matcher(line).matches()) {
                 throw refusal(damaged(List.of(list)));
             }
             Path file = directory.resolve(line.substring(line.indexOf(' ') + 1));
+            if (!file.startsWith(below)) {
+                continue;
+            }
             if (Files.notExists(file)) {
                 throw refusal(file + " is missing");
             }

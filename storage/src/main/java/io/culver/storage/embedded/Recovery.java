@@ -3,6 +3,8 @@ package io.culver.storage.embedded;
 import io.culver.file.DurableFiles;
 import io.culver.file.FileOwner;
 import io.culver.file.PrivateFiles;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.storage.LostChanges;
 import io.culver.storage.UnusableStoreException;
 import java.io.IOException;
@@ -40,6 +42,7 @@ public final class Recovery implements LostChanges {
     public Database open(EmbeddedConfig config) {
         try {
             DataDirectory.prepare(directory);
+            requireWholeBackup();
             LastSync synced =
                     LastSync.lock(directory).orElseThrow(() -> DataDirectory.inUse(directory));
             try {
@@ -54,12 +57,31 @@ public final class Recovery implements LostChanges {
         }
     }
 
+    /** RocksDB would take a cut manifest for a power cut's, and delete the tables that it lacks. */
+    private void requireWholeBackup() throws IOException {
+        var check = new BackupCheck(directory);
+        if (!isBackup() || check.hasRun() || inspect().loss().isPresent()) {
+            return;
+        }
+        try {
+            check.requireRecords();
+        } catch (MailException damage) {
+            damage.rethrowUnless(MailError.CORRUPTION);
+            throw new UnusableStoreException(
+                    "the backup is damaged: "
+                            + damage.getMessage()
+                            + "; put a sound copy of the file back, or restore another backup",
+                    damage);
+        }
+    }
+
+    private Inspection inspect() throws IOException {
+        return Inspection.of(DataDirectory.database(directory), LastSync.readFrom(directory));
+    }
+
     /** The damage that keeps the store from opening until its loss is accepted, in words. */
     public Optional<String> undecided() throws IOException {
-        return Inspection.of(DataDirectory.database(directory), LastSync.readFrom(directory))
-                .loss()
-                .filter(Inspection.Loss::needsDecision)
-                .map(Recovery::consequence);
+        return inspect().loss().filter(Inspection.Loss::needsDecision).map(Recovery::consequence);
     }
 
     private static String consequence(Inspection.Loss loss) {
