@@ -26,9 +26,15 @@ public final class NewLife {
         sinceLastEntry =
                 state.window()
                         .lastTime()
-                        .filter(now::isAfter)
-                        .map(it -> Duration.between(it, now))
+                        .map(it -> advance(Duration.between(it, now)))
                         .orElse(Duration.ZERO);
+    }
+
+    /** An entry from a clock that was ahead has no age, but later lives must still differ. */
+    private static Duration advance(Duration age) {
+        return age.isNegative()
+                ? Duration.ofMillis(Math.floorMod(age.toMillis(), LifeLimits.CYCLE.toMillis()))
+                : age;
     }
 
     /**

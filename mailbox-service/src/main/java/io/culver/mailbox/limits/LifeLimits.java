@@ -1,5 +1,6 @@
 package io.culver.mailbox.limits;
 
+import java.time.Duration;
 import java.time.Instant;
 
 /** How far a new life of an account skips. ADR 0067 has the reasons. */
@@ -12,6 +13,12 @@ public final class LifeLimits {
 
     /** Skipped in any case, for clocks that differ. */
     public static final long NUMBERS = 1 << 24;
+
+    /**
+     * While an account's last entry lies in the future, its numbers advance by the clock's position
+     * in this period. So only two lives that begin exactly this far apart are the same.
+     */
+    public static final Duration CYCLE = Duration.ofDays(30);
 
     /** By how much a new UIDVALIDITY exceeds the time: each new mailbox takes one value. */
     public static final long UID_VALIDITIES = 100_000;

@@ -110,6 +110,23 @@ class LivesTest {
         }
     }
 
+    /** The backup was made while the clock was a year ahead. */
+    @Test
+    void twoLivesDifferAfterAnEntryFromTheFuture() {
+        Instant now = clock.instant();
+        clock.advance(Duration.ofDays(365));
+        lives.begin(ACCOUNT, Optional.empty());
+        append(1);
+        AccountState state = rig.owner().current();
+
+        Change.LifeBegun first = NewLife.of(state, state.counters(), true, now);
+        Change.LifeBegun second = NewLife.of(state, state.counters(), true, now.plusSeconds(60));
+
+        assertEquals(
+                60, second.renewed().uidValidity().value() - first.renewed().uidValidity().value());
+        assertTrue(second.life().first().value() > first.life().first().value() + 60_000_000);
+    }
+
     @Test
     @Tag("slow")
     void thePastOfAllLivesCanBeReadAndVerified() {
