@@ -1,6 +1,6 @@
 package io.culver.http.netty;
 
-import io.culver.model.share.FileHandles;
+import io.culver.model.share.HandleShare;
 import io.micronaut.http.server.netty.NettyServerCustomizer;
 import io.micronaut.runtime.server.EmbeddedServer;
 import io.netty.channel.Channel;
@@ -12,18 +12,18 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
  * that can accept thousands before the busy threads of the connections have closed one.
  */
 public final class HandleGate extends ChannelInboundHandlerAdapter {
-    private final FileHandles.Share handles;
+    private final HandleShare handles;
 
-    public HandleGate(FileHandles.Share handles) {
+    public HandleGate(HandleShare handles) {
         this.handles = handles;
     }
 
     /** Puts a gate before a server of Micronaut that has not started yet. */
-    public static void set(EmbeddedServer server, FileHandles.Share handles) {
+    public static void set(EmbeddedServer server, HandleShare handles) {
         ((NettyServerCustomizer.Registry) server).register(new AtListener(handles));
     }
 
-    private record AtListener(FileHandles.Share handles) implements NettyServerCustomizer {
+    private record AtListener(HandleShare handles) implements NettyServerCustomizer {
         @Override
         public NettyServerCustomizer specializeForChannel(Channel channel, ChannelRole role) {
             if (role == ChannelRole.LISTENER) {

@@ -4,7 +4,7 @@ import io.culver.http.web.HttpLimits;
 import io.culver.http.web.Site;
 import io.culver.model.HeapShare;
 import io.culver.model.Network;
-import io.culver.model.share.FileHandles;
+import io.culver.model.share.HandleShare;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.http.server.netty.NettyEmbeddedServer;
 import io.micronaut.http.server.netty.NettyEmbeddedServerFactory;
@@ -71,17 +71,11 @@ public final class HttpPort implements AutoCloseable {
     }
 
     /**
-     * Starts to listen, with the file handles of the API and the console.
+     * Starts to listen.
      *
      * @throws ServerStartupException if the address cannot be used
      */
-    public HttpPort(ApplicationContext context, Config config, Site site) {
-        this(context, config, site, FileHandles.OF_THIS_PROCESS.http());
-    }
-
-    /** The same with other handles. */
-    public HttpPort(
-            ApplicationContext context, Config config, Site site, FileHandles.Share handles) {
+    public HttpPort(ApplicationContext context, Config config, Site site, HandleShare handles) {
         var settings =
                 new NettyHttpServerConfiguration(context.getBean(ApplicationConfiguration.class));
         settings.setHost(config.address().getAddress().getHostAddress());

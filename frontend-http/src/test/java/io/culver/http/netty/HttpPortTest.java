@@ -3,6 +3,7 @@ package io.culver.http.netty;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.file.FileHandles;
 import io.culver.http.web.HttpLimits;
 import io.culver.http.web.Response;
 import io.culver.http.web.Site;
@@ -47,7 +48,10 @@ class HttpPortTest {
 
     private HttpPort listen(InetSocketAddress address, Duration patience, Site site) {
         return new HttpPort(
-                context, new HttpPort.Config(address, Optional.empty(), List.of(), patience), site);
+                context,
+                new HttpPort.Config(address, Optional.empty(), List.of(), patience),
+                site,
+                FileHandles.OF_THIS_PROCESS.http());
     }
 
     private static Socket send(HttpPort port, String text) throws IOException {

@@ -1,5 +1,6 @@
 package io.culver.imap.admission;
 
+import io.culver.file.FileHandles;
 import io.culver.imap.limits.ClientLimit;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
@@ -7,7 +8,7 @@ import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.ThrottleLimits;
-import io.culver.model.share.FileHandles;
+import io.culver.model.share.HandleShare;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.Optional;
 /** Limits the connections and login attempts of one front end. Thread-safe. */
 public final class AdmissionControl {
 
-    private final FileHandles.Share handles = FileHandles.OF_THIS_PROCESS.clients();
+    private final HandleShare handles = FileHandles.OF_THIS_PROCESS.clients();
     private final AdmissionConfig config;
     private final ConnectionRate rate;
     private final AddressUsers addressUsers;

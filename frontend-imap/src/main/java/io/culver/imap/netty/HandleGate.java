@@ -1,6 +1,6 @@
 package io.culver.imap.netty;
 
-import io.culver.model.share.FileHandles;
+import io.culver.model.share.HandleShare;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -10,9 +10,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
  * that can accept thousands before the busy threads of the connections have closed one.
  */
 final class HandleGate extends ChannelInboundHandlerAdapter {
-    private final FileHandles.Share handles;
+    private final HandleShare handles;
 
-    HandleGate(FileHandles.Share handles) {
+    HandleGate(HandleShare handles) {
         this.handles = handles;
     }
 

@@ -2,6 +2,7 @@ package io.culver.imap.netty;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.culver.file.FileHandles;
 import io.culver.imap.admission.AdmissionControl;
 import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.FrontendLimits;
@@ -10,7 +11,6 @@ import io.culver.imap.limits.UploadConfig;
 import io.culver.imap.session.Input;
 import io.culver.imap.session.SessionContext;
 import io.culver.model.BindFailure;
-import io.culver.model.share.FileHandles;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;

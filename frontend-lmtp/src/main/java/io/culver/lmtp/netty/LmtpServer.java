@@ -1,12 +1,13 @@
 package io.culver.lmtp.netty;
 
+import io.culver.file.FileHandles;
 import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.session.LmtpSession;
 import io.culver.lmtp.session.SessionContext;
 import io.culver.model.BindFailure;
 import io.culver.model.Network;
-import io.culver.model.share.FileHandles;
+import io.culver.model.share.HandleShare;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
@@ -46,7 +47,7 @@ public final class LmtpServer implements AutoCloseable {
     private static final Reply TOO_MANY =
             new Reply(Reply.CLOSING, "4.3.2", "Too many connections; try again later");
 
-    private final FileHandles.Share handles = FileHandles.OF_THIS_PROCESS.deliveries();
+    private final HandleShare handles = FileHandles.OF_THIS_PROCESS.deliveries();
     private final SessionContext context;
     private final Transport transport;
     private final List<Network> balancers;

@@ -1,6 +1,7 @@
 package io.culver.lmtp.session;
 
 import io.culver.file.FailedWrites;
+import io.culver.file.FileHandles;
 import io.culver.file.PrivateFiles;
 import io.culver.file.Volume;
 import io.culver.lmtp.limits.LmtpLimits;
@@ -9,7 +10,7 @@ import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.store.Content;
 import io.culver.model.DataSize;
 import io.culver.model.Sha256;
-import io.culver.model.share.FileHandles;
+import io.culver.model.share.HandleShare;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class IncomingMessage implements Content, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(IncomingMessage.class);
 
     /** A delivery can outlast its connection, so the handles of files are counted apart. */
-    private static final FileHandles.Share HANDLES = FileHandles.OF_THIS_PROCESS.spools();
+    private static final HandleShare HANDLES = FileHandles.OF_THIS_PROCESS.spools();
 
     private final Path directory;
     private final FailedWrites failures;

@@ -1,8 +1,9 @@
 package io.culver.lmtp.socket;
 
+import io.culver.file.FileHandles;
 import io.culver.lmtp.limits.QuestionLimits;
 import io.culver.model.BindFailure;
-import io.culver.model.share.FileHandles;
+import io.culver.model.share.HandleShare;
 import io.culver.proto.client.Backoff;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class Listener implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Listener.class);
 
-    private final FileHandles.Share handles = FileHandles.OF_THIS_PROCESS.questions();
+    private final HandleShare handles = FileHandles.OF_THIS_PROCESS.questions();
     private final String name;
     private final Protocol protocol;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

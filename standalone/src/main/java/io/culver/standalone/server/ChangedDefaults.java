@@ -1,7 +1,7 @@
 package io.culver.standalone.server;
 
+import io.culver.file.FileHandles;
 import io.culver.imap.limits.FrontendLimits;
-import io.culver.model.share.FileHandles;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
 import java.util.ArrayList;

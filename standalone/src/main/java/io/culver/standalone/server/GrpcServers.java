@@ -1,7 +1,8 @@
 package io.culver.standalone.server;
 
+import io.culver.file.FileHandles;
 import io.culver.model.BindFailure;
-import io.culver.model.share.FileHandles;
+import io.culver.model.share.HandleShare;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.StoppingNodes;
 import io.culver.proto.mailbox.v1.ProbesGrpc;
@@ -85,7 +86,7 @@ final class GrpcServers {
     private static Server network(
             InetSocketAddress address,
             ServerCredentials credentials,
-            FileHandles.Share handles,
+            HandleShare handles,
             List<ServerServiceDefinition> services,
             Executor threads) {
         var builder =

@@ -1,5 +1,6 @@
 package io.culver.standalone.server;
 
+import io.culver.file.FileHandles;
 import io.culver.http.HttpFrontend;
 import io.culver.http.netty.HttpPort;
 import io.culver.http.web.HttpLimits;
@@ -69,7 +70,12 @@ final class HttpRole {
             process.listens(
                     NAME,
                     process.closers()
-                            .add(new HttpPort(settings.context(), config, site))
+                            .add(
+                                    new HttpPort(
+                                            settings.context(),
+                                            config,
+                                            site,
+                                            FileHandles.OF_THIS_PROCESS.http()))
                             .address());
         } catch (ServerStartupException failure) {
             throw new ConfigurationException(

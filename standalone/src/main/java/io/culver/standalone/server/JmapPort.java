@@ -1,5 +1,6 @@
 package io.culver.standalone.server;
 
+import io.culver.file.FileHandles;
 import io.culver.http.netty.HttpPort;
 import io.culver.http.web.HttpLimits;
 import io.culver.imap.ImapFrontend;
@@ -9,7 +10,7 @@ import io.culver.jmap.OauthDiscovery;
 import io.culver.model.BindFailure;
 import io.culver.model.DataSize;
 import io.culver.model.HeapShare;
-import io.culver.model.share.FileHandles;
+import io.culver.model.share.HandleShare;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.JmapSettings;
 import io.culver.standalone.config.Settings;
@@ -41,7 +42,7 @@ final class JmapPort {
                             + address.getHostString()
                             + ", where JMAP needs TLS: give --certificate and --key");
         }
-        FileHandles.Share clients = FileHandles.OF_THIS_PROCESS.clients();
+        HandleShare clients = FileHandles.OF_THIS_PROCESS.clients();
         var config =
                 new HttpPort.Config(
                         address,

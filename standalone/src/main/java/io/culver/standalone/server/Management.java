@@ -1,9 +1,9 @@
 package io.culver.standalone.server;
 
+import io.culver.file.FileHandles;
 import io.culver.http.netty.HandleGate;
 import io.culver.http.netty.RequestDeadline;
 import io.culver.model.BindFailure;
-import io.culver.model.share.FileHandles;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.ManagementSettings;
 import io.culver.standalone.config.Role;

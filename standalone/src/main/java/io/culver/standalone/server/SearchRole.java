@@ -1,7 +1,7 @@
 package io.culver.standalone.server;
 
+import io.culver.file.FileHandles;
 import io.culver.model.DataSize;
-import io.culver.model.share.FileHandles;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.ProbeService;
 import io.culver.proto.trust.ProcessRole;

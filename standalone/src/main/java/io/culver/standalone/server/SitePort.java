@@ -1,10 +1,10 @@
 package io.culver.standalone.server;
 
+import io.culver.file.FileHandles;
 import io.culver.model.DataSize;
 import io.culver.model.HostPort;
 import io.culver.model.Secret;
 import io.culver.model.Sha256;
-import io.culver.model.share.FileHandles;
 import io.culver.node.MailboxNode;
 import io.culver.node.feature.standby.grpc.RemotePrimary;
 import io.culver.node.feature.standby.link.Primary;

@@ -3,7 +3,7 @@ package io.culver.standalone.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.model.share.FileHandles;
+import io.culver.file.FileHandles;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.culver.storage.embedded;
 
-import io.culver.model.share.FileHandles;
+import io.culver.file.FileHandles;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

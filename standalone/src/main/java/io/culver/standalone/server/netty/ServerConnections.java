@@ -1,7 +1,7 @@
 package io.culver.standalone.server.netty;
 
 import io.culver.http.netty.HandleGate;
-import io.culver.model.share.FileHandles;
+import io.culver.model.share.HandleShare;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
@@ -34,13 +34,13 @@ public final class ServerConnections {
         return IS_NATIVE ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
     }
 
-    public static NettyServerBuilder within(FileHandles.Share handles, NettyServerBuilder server) {
+    public static NettyServerBuilder within(HandleShare handles, NettyServerBuilder server) {
         return server.bossEventLoopGroup(LISTENING)
                 .workerEventLoopGroup(LOOPS)
                 .channelFactory(() -> listener(handles));
     }
 
-    private static ServerChannel listener(FileHandles.Share handles) {
+    private static ServerChannel listener(HandleShare handles) {
         ServerChannel channel =
                 IS_NATIVE ? new EpollServerSocketChannel() : new NioServerSocketChannel();
         channel.pipeline().addFirst(new HandleGate(handles));

@@ -1,8 +1,8 @@
-package io.culver.model.share;
+package io.culver.file;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.culver.model.share.HandleShare;
 import java.lang.management.ManagementFactory;
-import java.util.concurrent.Semaphore;
 
 /**
  * Divides the file handles of a process, so that connections cannot take those of the store and the
@@ -22,13 +22,13 @@ import java.util.concurrent.Semaphore;
 public record FileHandles(
         int store,
         int indexes,
-        Share clients,
-        Share deliveries,
-        Share spools,
-        Share questions,
-        Share http,
-        Share commands,
-        Share monitoring) {
+        HandleShare clients,
+        HandleShare deliveries,
+        HandleShare spools,
+        HandleShare questions,
+        HandleShare http,
+        HandleShare commands,
+        HandleShare monitoring) {
     /** For the program's jars, listening sockets, files in writing, and outgoing connections. */
     private static final int OWN = 384;
 
@@ -70,14 +70,14 @@ public record FileHandles(
         return new FileHandles(
                 store,
                 indexes / OF_INDEX,
-                new Share(
+                new HandleShare(
                         spare - store - indexes - 2 * deliveries - questions - http - 2 * operator),
-                new Share(deliveries),
-                new Share(deliveries),
-                new Share(questions),
-                new Share(http),
-                new Share(operator),
-                new Share(operator));
+                new HandleShare(deliveries),
+                new HandleShare(deliveries),
+                new HandleShare(questions),
+                new HandleShare(http),
+                new HandleShare(operator),
+                new HandleShare(operator));
     }
 
     /** Java has raised it to the hard limit. */
@@ -87,36 +87,5 @@ public record FileHandles(
                         && system.getMaxFileDescriptorCount() > 0
                 ? system.getMaxFileDescriptorCount()
                 : Integer.MAX_VALUE;
-    }
-
-    /** The handles for one purpose. Thread-safe. */
-    public static final class Share {
-        private static final int LAST_MAX = 256;
-
-        private final int size;
-        private final Semaphore free;
-
-        Share(int size) {
-            this.size = size;
-            this.free = new Semaphore(size);
-        }
-
-        public int size() {
-            return size;
-        }
-
-        /** Takes a handle, which the caller must {@link #release}. False if none is left. */
-        public boolean tryTake() {
-            return free.tryAcquire();
-        }
-
-        public void release() {
-            free.release();
-        }
-
-        /** Whether only the last handles are left, which serve to refuse clients in words. */
-        public boolean isNearlyUsed() {
-            return free.availablePermits() < Math.min(size / 16, LAST_MAX);
-        }
     }
 }

@@ -1,7 +1,8 @@
-package io.culver.model.share;
+package io.culver.file;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.share.HandleShare;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +24,7 @@ class FileHandlesTest {
                                 handles.http(),
                                 handles.commands(),
                                 handles.monitoring())
-                        .mapToInt(FileHandles.Share::size)
+                        .mapToInt(HandleShare::size)
                         .sum();
         assertTrue(IDLE + handles.store() + 4 * handles.indexes() + shares < limit);
         assertTrue(handles.clients().size() >= clients, () -> "" + handles.clients().size());
