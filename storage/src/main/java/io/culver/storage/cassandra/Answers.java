@@ -58,6 +58,9 @@ final class Answers {
 
     private record Rows(String table, List<String> columns) implements Shape {}
 
+    /** Of {@code SELECT *}, which names no columns. */
+    private record WholeRows(String table) implements Shape {}
+
     /**
      * Prepares a statement whose answers name their columns. The driver would request rows without
      * names, and give those of this statement to whichever rows arrive.
@@ -106,6 +109,7 @@ final class Answers {
                             rows > 0 && beginsWith(columns, table, List.of(APPLIED));
                     case Rows(var table, var names) ->
                             columns.size() == names.size() && beginsWith(columns, table, names);
+                    case WholeRows(var table) -> beginsWith(columns, table, List.of(ANY_NAME));
                 };
         if (!fits) {
             List<String> names = new ArrayList<>();
@@ -154,6 +158,9 @@ final class Answers {
     private static Shape parse(String cql) {
         Matcher read = READ.matcher(cql.strip());
         if (read.matches()) {
+            if (read.group(1).equals("*")) {
+                return new WholeRows(read.group(2));
+            }
             Stream<String> selectors = BETWEEN_SELECTORS.splitAsStream(read.group(1));
             return new Rows(read.group(2), selectors.map(Answers::nameOf).toList());
         }
