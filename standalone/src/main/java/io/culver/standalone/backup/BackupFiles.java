@@ -86,8 +86,15 @@ final class BackupFiles {
 
     /**
      * Fails if the last snapshot was taken too late: what the logs refer to may be deleted by then.
+     * Also if a clock that is ahead has dated the backup, as a restore would wait for that date.
      */
     void checkDuration() throws IOException {
+        Instant first = times(1).getFirst();
+        if (first.plus(BackupLimits.SNAPSHOT_TIME).isBefore(plan.begun())) {
+            throw new BackupException(
+                    "one Cassandra node's clock showed %s, and another's then showed %s: set the clocks",
+                    plan.begun(), first);
+        }
         Duration taken = Duration.between(plan.begun(), times(Plan.STEPS).getLast());
         if (taken.compareTo(BackupLimits.SNAPSHOT_TIME) > 0) {
             throw new BackupException(

@@ -105,6 +105,7 @@ public final class ClusterBackup {
         var copy = new SharedCopy(plan, directory, commands, progress);
         try {
             storage.requireSameStore(plan, StoreIdFile.read(directory).orElseThrow());
+            storage.makeNewest(directory);
             copy.begin();
             DeletionsMeanwhile deletions;
             try {

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * A directory that all nodes have mounted. Each backup in it is a directory of lists, named by its
- * time. The lists refer to {@code files}, which the backups share. ADR 0073
+ * time. The lists refer to {@code files}, which the backups share. Their order does not depend on
+ * the clock. ADR 0073
  */
 public final class SharedStorage {
     static final String FILES = "files";
@@ -32,6 +33,9 @@ public final class SharedStorage {
 
     /** The files that an unfinished backup needs. Written before the first is copied. */
     static final String WANTED = "WANTED";
+
+    /** The earlier backups with later names, as a clock was wrong then, or is wrong now. */
+    private static final String AFTER = "AFTER";
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'", Locale.ROOT)
@@ -55,14 +59,46 @@ public final class SharedStorage {
 
     /** The directory for a backup that begins now. */
     public Path next(Instant now) throws IOException {
-        Path next = named(now);
+        Set<Path> taken = new HashSet<>();
         for (Path other : backups()) {
-            if (other.compareTo(next) >= 0) { // the new one would be deleted as the older
-                throw new BackupException(
-                        "the clock shows %s, and %s is not older: set the clock", now, other);
-            }
+            taken.add(other);
+            taken.addAll(predecessors(other));
         }
-        return next;
+        Instant time = now;
+        while (taken.contains(named(time))) {
+            time = time.plusSeconds(1);
+        }
+        return named(time);
+    }
+
+    /** Makes a backup that begins the newest, whatever the names of the others are. */
+    void makeNewest(Path backup) throws IOException {
+        List<String> ahead =
+                backups().stream()
+                        .filter(it -> it.compareTo(backup) > 0)
+                        .map(it -> String.valueOf(it.getFileName()))
+                        .toList();
+        if (!ahead.isEmpty()) {
+            PrivateFiles.write(backup.resolve(AFTER), String.join("\n", ahead) + "\n");
+            progress.step(
+                    "warning: the earlier backup %s has a later name, so a clock is or was wrong; this one counts as the newest"
+                            .formatted(ahead.getFirst()));
+        }
+    }
+
+    private List<Path> predecessors(Path backup) throws IOException {
+        if (Files.isRegularFile(backup)) {
+            return List.of();
+        }
+        Path list = backup.resolve(AFTER);
+        try {
+            return Files.readAllLines(list, StandardCharsets.ISO_8859_1).stream()
+                    .filter(BACKUP.asMatchPredicate())
+                    .map(directory::resolve)
+                    .toList();
+        } catch (NoSuchFileException _) {
+            return List.of();
+        }
     }
 
     private Path named(Instant time) {
@@ -71,6 +107,16 @@ public final class SharedStorage {
 
     /** Finished or not, the newest first. */
     private List<Path> backups() throws IOException {
+        List<Path> ordered = new ArrayList<>();
+        for (Path backup : byNameDescending()) {
+            List<Path> older = predecessors(backup);
+            long newer = ordered.stream().takeWhile(it -> !older.contains(it)).count();
+            ordered.add(Math.toIntExact(newer), backup);
+        }
+        return ordered;
+    }
+
+    private List<Path> byNameDescending() throws IOException {
         if (Files.notExists(directory)) {
             return List.of();
         }
@@ -123,7 +169,6 @@ public final class SharedStorage {
                         .orElseThrow(
                                 () -> new BackupException("%s has no finished backup", directory));
         var _ = BackupFiles.of(Manifest.of(newest), newest); // or an older one is needed
-        Path expired = named(now.minus(NodeCommands.SNAPSHOT_LIFE));
         List<Path> finished = all.stream().filter(Manifest::isIn).toList();
         Set<Path> kept = new HashSet<>(finished.stream().limit(count).toList());
         if (!deletesLarger) {
@@ -135,7 +180,10 @@ public final class SharedStorage {
             }
         }
         for (Path backup : all) {
-            boolean mayRun = Files.exists(backup.resolve(RUNNING)) && backup.compareTo(expired) > 0;
+            // The clock may be wrong, so it condemns only what a finished backup has overtaken.
+            boolean mayRun =
+                    Files.exists(backup.resolve(RUNNING))
+                            && (isRecent(backup, now) || all.indexOf(backup) < all.indexOf(newest));
             // One that has finished since the list was made is new.
             boolean isKept =
                     finished.contains(backup)
@@ -148,6 +196,12 @@ public final class SharedStorage {
             }
         }
         deleteUnusedFiles();
+    }
+
+    /** Whether the snapshots of a backup can still exist. */
+    private boolean isRecent(Path backup, Instant now) {
+        return backup.compareTo(named(now.minus(NodeCommands.SNAPSHOT_LIFE))) > 0
+                && backup.compareTo(named(now.plus(NodeCommands.SNAPSHOT_LIFE))) < 0;
     }
 
     /**

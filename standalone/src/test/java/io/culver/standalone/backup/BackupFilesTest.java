@@ -213,6 +213,8 @@ class BackupFilesTest {
         assertRefused("step 3 began before step 2", copy()::checkOrder);
         snapshot("one", "parcel", BEGUN.plus(Duration.ofMinutes(26)));
         assertRefused("26 minutes after the backup began", copy()::checkDuration);
+        snapshot("one", "login", BEGUN.minus(Duration.ofDays(365)));
+        assertRefused("set the clocks", copy()::checkDuration);
     }
 
     @Test
@@ -330,7 +332,6 @@ class BackupFilesTest {
         assertEquals("eno", Files.readString(logins(share(3))));
         assertEquals("one", Files.readString(logins(first)));
         assertEquals(BEGUN, ClusterBackup.check(first, SILENT));
-        assertRefused("set the clock", () -> share(0));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.node.feature.backup.DeletionsMeanwhile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What may delete, or be taken for, a good backup. */
 class DisplacedBackupsTest {
@@ -57,10 +59,23 @@ class DisplacedBackupsTest {
         return Instant.EPOCH.plus(Duration.ofDays(day));
     }
 
-    /** As 0.6 writes it, without the id of its store. */
-    private Path backUp(int day, long accounts, long octets) throws IOException {
+    private Path begin(int day) throws IOException {
         Files.createDirectories(folder.resolve(SharedStorage.FILES));
         Path backup = Files.createDirectory(storage().next(day(day)));
+        storage().makeNewest(backup);
+        return backup;
+    }
+
+    @CanIgnoreReturnValue
+    private Path beginAndRun(int day) throws IOException {
+        Path backup = begin(day);
+        Files.createFile(backup.resolve(SharedStorage.RUNNING));
+        return backup;
+    }
+
+    /** As 0.6 writes it, without the id of its store. */
+    private Path backUp(int day, long accounts, long octets) throws IOException {
+        Path backup = begin(day);
         Map<String, Manifest.Copy> copies =
                 octets == 0 ? Map.of() : Map.of("node", new Manifest.Copy("", octets));
         Manifest.of(plan, copies, new DeletionsMeanwhile(Set.of(), List.of()))
@@ -90,6 +105,43 @@ class DisplacedBackupsTest {
         storage().keep(1, true, day(4));
         assertFalse(Files.exists(last));
         assertEquals(newest, storage().newestOrItself());
+    }
+
+    /** The clock is ahead once, is behind once, jumps about, or stands still. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "10 400 11 12 13 14",
+                "400 401 1 402 403 404",
+                "5 900 400 6 901 1 400 900 7",
+                "9 8 7 6 5",
+                "7 7 7 7 7"
+            })
+    void theBackupsThatWereTakenLastStayWhateverTheClockShowed(String days) throws IOException {
+        List<Path> taken = new ArrayList<>();
+        for (String text : days.split(" ", -1)) {
+            int day = Integer.parseInt(text);
+            taken.addFirst(backUp(day, 1, 0));
+            storage().keep(3, false, day(day));
+
+            assertEquals(taken.getFirst(), storage().newestOrItself());
+            assertEquals(
+                    taken.stream().limit(3).toList(),
+                    taken.stream().filter(Files::exists).distinct().toList());
+        }
+    }
+
+    @Test
+    void aWrongClockDeletesNoRunningBackupAndKeepsNoKilledOne() throws IOException {
+        Path killed = beginAndRun(400);
+        backUp(1, 1, 0);
+        storage().keep(1, false, day(1));
+        assertFalse(Files.exists(killed));
+
+        Path running = beginAndRun(2);
+        beginAndRun(3);
+        storage().keep(1, false, day(400));
+        assertTrue(Files.exists(running));
     }
 
     /** A Cassandra that derives the ids of tables from a counter gives two clusters the same. */
