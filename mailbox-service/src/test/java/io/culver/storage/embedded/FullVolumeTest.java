@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -145,6 +146,23 @@ class FullVolumeTest {
                     .forEach(it ->
                             assertEquals(
                                     chunk(it, LARGE), store.blobs().getUnencrypted(id(it), 0)));
+        }
+    }
+
+    @Test
+    void aBackupNamesWhyItsDiskTakesNothing() throws InterruptedException {
+        try (Store store = open(folder.resolve("store"))) {
+            assertTrue(tryPut(store, 0, LARGE));
+            Executable backUp = () -> store.backup().writeTo(disk.resolve("backup"));
+
+            assertTrue(run("mount", "-o", "remount,size=64k", "" + disk));
+            String full = assertThrows(MailException.class, backUp).toString();
+            assertTrue(full.endsWith("No space left on device"), full);
+            assertTrue(Files.notExists(disk.resolve("backup.part")));
+
+            assertTrue(run("mount", "-o", "remount,ro", "" + disk));
+            String closed = assertThrows(MailException.class, backUp).toString();
+            assertTrue(closed.contains("Read-only file system; that of the Debian"), closed);
         }
     }
 

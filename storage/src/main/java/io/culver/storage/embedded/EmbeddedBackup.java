@@ -7,7 +7,9 @@ import io.culver.model.MailException;
 import io.culver.storage.StoreBackup;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -59,11 +61,7 @@ public final class EmbeddedBackup implements StoreBackup {
             DurableFiles.rename(part, directory);
             return disk;
         } catch (IOException e) {
-            throw new MailException(
-                    MailError.UNAVAILABLE,
-                    "The service, which runs as user %s, cannot write %s: %s; %s"
-                            .formatted(
-                                    System.getProperty("user.name"), directory, reason(e), WHERE));
+            throw new MailException(MailError.UNAVAILABLE, failure(directory, e));
         } finally {
             discard(part);
         }
@@ -114,10 +112,23 @@ public final class EmbeddedBackup implements StoreBackup {
         }
     }
 
-    /** Java gives only the path if a permission is missing. */
+    /** Who may write where matters only for a missing permission, or in systemd's sandbox. */
+    private static String failure(Path directory, IOException e) {
+        String reason = reason(e);
+        if (e instanceof AccessDeniedException || reason.contains("Read-only file system")) {
+            return "The service, which runs as user %s, cannot write %s: %s; %s"
+                    .formatted(System.getProperty("user.name"), directory, reason, WHERE);
+        }
+        return "No backup was made in %s: %s".formatted(directory, reason);
+    }
+
+    /** For these failures, Java gives only the path. */
     private static String reason(IOException e) {
-        return e instanceof AccessDeniedException denied
-                ? "no permission for " + denied.getFile()
-                : String.valueOf(e.getMessage());
+        return switch (e) {
+            case AccessDeniedException it -> "no permission for " + it.getFile();
+            case NoSuchFileException it -> it.getFile() + " does not exist";
+            case FileAlreadyExistsException it -> it.getFile() + " is in the way";
+            default -> String.valueOf(e.getMessage());
+        };
     }
 }
