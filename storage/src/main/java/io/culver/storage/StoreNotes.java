@@ -17,6 +17,8 @@ public interface StoreNotes {
         REPLACES,
         /** The id and place of the store that has taken this one's place. */
         SUCCESSOR,
+        /** The directory of an embedded store that its last backup names. */
+        PLACE,
         /** The datacenter in which the operator wants the store to be written. */
         HOME,
         /** The datacenter in which it was last served. */

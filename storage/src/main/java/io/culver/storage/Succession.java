@@ -93,7 +93,37 @@ public final class Succession {
 
     /** Records in a backup that it is of this store. */
     public void nameAsParentOf(StoreNotes backup) {
-        notes.ifPresent(it -> backup.write(Note.PARENT, nameOf(it).text()));
+        notes.ifPresent(own -> {
+            backup.write(Note.PARENT, nameOf(own).text());
+            if (!own.place().equals(own.read().get(Note.PLACE))) {
+                own.write(Note.PLACE, own.place());
+            }
+        });
+    }
+
+    /**
+     * Retires this store if it was moved aside for a restored one, whose adoption could not find
+     * it. For a start only: a rehearsal stops no process.
+     */
+    public void retireIfMovedAside() {
+        notes.ifPresent(own -> {
+            Map<Note, String> read = own.read();
+            Optional<StoreNotes> successor =
+                    find(read, Note.PLACE)
+                            .filter(it -> !it.equals(own.place()))
+                            .flatMap(own::at)
+                            .filter(it -> replaces(it, read));
+            if (successor.isPresent()) {
+                own.write(Note.SUCCESSOR, nameOf(successor.get()).text());
+                own.write(Note.PLACE, own.place()); // so that the usual way back lasts
+            }
+        });
+    }
+
+    private static boolean replaces(StoreNotes other, Map<Note, String> own) {
+        return find(other.read(), Note.REPLACES)
+                .filter(it -> it.equals(own.get(Note.ID)))
+                .isPresent();
     }
 
     /** Records that another store has taken this one's place. */

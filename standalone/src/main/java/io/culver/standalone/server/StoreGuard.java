@@ -51,6 +51,7 @@ final class StoreGuard {
      * @throws ConfigurationException if this node must not start
      */
     static void requireCurrent(Succession succession) {
+        succession.retireIfMovedAside();
         Optional<String> refusal = succession.check();
         if (refusal.isPresent()) {
             throw new ConfigurationException(refusal.get());

@@ -52,6 +52,23 @@ class ReplacedStoreTest {
         assertFalse(Files.exists(store("rehearsal").resolve("REPLACES")));
     }
 
+    @Test
+    void aStoreThatWasMovedAsideFindsItsSuccessorInItsFormerPlace() throws IOException {
+        try (CulverServer _ = serve("former")) {
+            backUp("restored");
+        }
+        Files.move(folder.resolve("former"), folder.resolve("aside"));
+        Files.move(folder.resolve("restored"), folder.resolve("former"));
+        try (CulverServer _ = serve("former")) {
+            serve("aside").close(); // a copy changes nothing
+            assertTrue(adopt("former").contains("the original now"));
+        }
+        assertReplaced("aside", "former");
+
+        Files.delete(store("aside").resolve("SUCCESSOR"));
+        serve("aside").close();
+    }
+
     private void assertReplaced(String data, String by) {
         String said = assertThrows(ConfigurationException.class, () -> serve(data)).toString();
         assertTrue(said.contains("was replaced by " + store(by)), said);
