@@ -9,16 +9,18 @@ import io.culver.node.feature.backup.RestoredStore;
 import io.culver.node.feature.bucket.ObjectStorage;
 import io.culver.node.feature.bucket.access.ObjectEnvironment;
 import io.culver.node.feature.bucket.access.ObjectsConfig;
-import io.culver.standalone.administration.PackedParts;
+import io.culver.node.feature.transfer.grpc.AccountPartBatches;
 import io.culver.storage.BackupExpiry;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,6 +41,18 @@ public final class AccountFromBackup {
     private final CassandraProgram program;
     private final Progress progress;
     private final Manifest manifest;
+
+    /**
+     * What a pack may lack.
+     *
+     * @param messages those of the account that are damaged or missing
+     * @param files damaged ones of the backup, which can hide any row of the account
+     */
+    public record Damage(long messages, int files) {
+        public boolean exists() {
+            return messages > 0 || files > 0;
+        }
+    }
 
     /** Fails unless the directory has a finished backup. */
     public AccountFromBackup(Path directory, CassandraProgram program, Progress progress)
@@ -68,14 +82,13 @@ public final class AccountFromBackup {
     }
 
     /**
-     * Writes the account into a file.
+     * Writes the account as a pack.
      *
      * @param objects the buckets, which are only read
-     * @return the number of its messages that are damaged or missing
      */
-    public long pack(
+    public Damage pack(
             LoginName login,
-            Path file,
+            OutputStream to,
             LongConsumer count,
             Optional<ObjectsConfig> objects,
             EncryptionConfig encryption)
@@ -88,6 +101,8 @@ public final class AccountFromBackup {
                     "old mail of this backup is in a bucket: give --config a file with culver.objects");
         }
         var _ = program.agent();
+        List<String> damagedFiles = files.damageOfIndexes();
+        damagedFiles.forEach(progress::step);
         progress.step("opening the backup of cluster '%s'".formatted(plan.cluster()));
         try (var node = new TemporaryCassandra(program, plan.partitioner())) {
             open(node, files);
@@ -112,10 +127,10 @@ public final class AccountFromBackup {
                                 threads,
                                 Clock.systemUTC(),
                                 new SecureRandom());
-                PackedParts.write(
-                        file, out -> restored.read(login, NodeCatalogue.ALL, damage, out), count);
+                AccountPartBatches.pack(
+                        to, count, out -> restored.read(login, NodeCatalogue.ALL, damage, out));
             }
-            return damaged.get();
+            return new Damage(damaged.get(), damagedFiles.size());
         }
     }
 

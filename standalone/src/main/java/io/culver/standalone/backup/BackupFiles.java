@@ -14,7 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
@@ -82,6 +84,30 @@ final class BackupFiles {
             node.files().forEach(file -> jobs.add(() -> progress.accept(node.checkContent(file))));
         }
         Job.runAll(jobs, Runtime.getRuntime().availableProcessors());
+    }
+
+    /**
+     * Reads all files but the data, and describes each that is damaged. Cassandra verifies the data
+     * that it reads, but trusts the indexes and filters by which it finds them.
+     */
+    List<String> damageOfIndexes() throws IOException {
+        Queue<String> damage = new ConcurrentLinkedQueue<>();
+        List<Job> jobs = new ArrayList<>();
+        for (NodeCopy node : nodes) {
+            node.files().stream()
+                    .filter(it -> !it.endsWith(NodeCopy.DATA))
+                    .forEach(file -> jobs.add(() -> check(node, file, damage)));
+        }
+        Job.runAll(jobs, Runtime.getRuntime().availableProcessors());
+        return List.copyOf(damage);
+    }
+
+    private static void check(NodeCopy node, String file, Queue<String> damage) throws IOException {
+        try {
+            var _ = node.checkContent(file);
+        } catch (BackupException e) {
+            damage.add(String.valueOf(e.getMessage()));
+        }
     }
 
     /**

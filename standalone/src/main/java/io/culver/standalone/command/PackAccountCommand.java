@@ -1,22 +1,24 @@
 package io.culver.standalone.command;
 
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.node.feature.bucket.access.ObjectsConfig;
 import io.culver.node.feature.transfer.PackAccount;
 import io.culver.node.feature.transfer.grpc.DamagedMessages;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.backup.AccountFromBackup;
+import io.culver.standalone.backup.AccountFromBackup.Damage;
 import io.culver.standalone.backup.CassandraProgram;
 import io.culver.standalone.backup.SharedStorage;
 import io.culver.storage.bucket.Bucket;
 import io.culver.transfer.grpc.AccountMoves;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -91,7 +93,7 @@ final class PackAccountCommand implements Callable<Integer> {
     private @Nullable String origin;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException {
         if ((file == null) != isBackground || (isBackground && backup != null)) {
             throw new ParameterException(
                     spec.commandLine(), "Give either FILE, or --background without --backup");
@@ -110,31 +112,30 @@ final class PackAccountCommand implements Callable<Integer> {
         return pack(file, progress);
     }
 
-    private int pack(Path file, MoveProgress progress) throws IOException {
-        var damaged = new DamagedMessages();
-        try (AdministrationClient client = RunningService.connect(spec)) {
-            var moves = new AccountMoves(client);
-            StandardStreams.write(
-                    file,
-                    spec,
-                    out -> {
-                        moves.pack(
-                                account.login(), TimeArguments.parse(at), out, progress, damaged);
-                        if (damaged.count() > 0
-                                && !StandardStreams.isOutput(file)
-                                && Files.exists(file)) {
-                            throw new MailException(
-                                    MailError.CORRUPTION,
-                                    "%s is not replaced, as %s messages are damaged: name a new file"
-                                            .formatted(file, damaged.count()));
-                        }
-                    });
-        }
-        return report("account " + account + " packed into " + file, damaged.count());
+    /** Writes a pack. */
+    private interface Source {
+        Damage writeTo(OutputStream out) throws IOException, InterruptedException;
     }
 
-    private int packFrom(Path directory, Path file, MoveProgress count)
-            throws IOException, InterruptedException {
+    private int pack(Path file, MoveProgress progress) throws IOException {
+        try (AdministrationClient client = RunningService.connect(spec)) {
+            Source source =
+                    out -> {
+                        var damaged = new DamagedMessages();
+                        new AccountMoves(client)
+                                .pack(
+                                        account.login(),
+                                        TimeArguments.parse(at),
+                                        out,
+                                        progress,
+                                        damaged);
+                        return new Damage(damaged.count(), 0);
+                    };
+            return write(source, file, "");
+        }
+    }
+
+    private int packFrom(Path directory, Path file, MoveProgress count) throws IOException {
         var progress = new BackupProgress(spec.commandLine().getErr());
         var source =
                 new AccountFromBackup(
@@ -143,30 +144,42 @@ final class PackAccountCommand implements Callable<Integer> {
                         progress);
         source.requireCluster(cluster.find(), Optional.ofNullable(origin));
         Optional<ObjectsConfig> objects = cluster.objects();
-        Path pack = StandardStreams.isOutput(file) ? StandardStreams.temporary("pack") : file;
-        long damaged;
         try {
-            damaged = source.pack(account.login(), pack, count, objects, cluster.encryption());
-            if (StandardStreams.isOutput(file)) {
-                StandardStreams.write(file, spec, it -> Files.copy(pack, it));
-            }
+            return write(
+                    out -> source.pack(account.login(), out, count, objects, cluster.encryption()),
+                    file,
+                    ", with " + BackupProgress.allBefore(source.begun()));
         } finally {
             objects.ifPresent(it -> it.buckets().forEach(Bucket::close));
         }
-        return report(
-                "account %s packed into %s, with %s"
-                        .formatted(account, file, BackupProgress.allBefore(source.begun())),
-                damaged);
     }
 
     /** Returns the exit code. */
-    private int report(String line, long damaged) {
+    private int write(Source source, Path file, String extent) throws IOException {
+        var found = new AtomicReference<>(new Damage(0, 0));
+        StandardStreams.write(
+                file,
+                spec,
+                out -> {
+                    try {
+                        found.set(source.writeTo(out));
+                    } catch (InterruptedException _) {
+                        throw new InterruptedIOException("the pack was interrupted");
+                    }
+                    if (Objects.requireNonNull(found.get()).exists()) {
+                        StandardStreams.requireNewForIncomplete(file);
+                    }
+                });
+        Damage damage = Objects.requireNonNull(found.get());
         PrintWriter out = spec.commandLine().getOut();
-        out.println(line);
-        if (damaged > 0) {
-            out.println("messages that are damaged or missing: " + damaged);
+        out.println("account " + account + " packed into " + file + extent);
+        if (damage.files() > 0) {
+            out.println("damaged files of the backup, which can hide mail: " + damage.files());
+        }
+        if (damage.messages() > 0) {
+            out.println("messages that are damaged or missing: " + damage.messages());
         }
         out.flush();
-        return damaged == 0 ? 0 : 1;
+        return damage.exists() ? 1 : 0;
     }
 }

@@ -1,5 +1,7 @@
 package io.culver.standalone.command;
 
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.transfer.grpc.PackedAccount;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,7 +83,7 @@ public final class StandardStreams {
     }
 
     /** A new name in a directory that only its owner can enter. */
-    static Path temporary(String name) throws IOException {
+    private static Path temporary(String name) throws IOException {
         Path directory = Files.createTempDirectory("culver-");
         directory.toFile().deleteOnExit();
         Path file = directory.resolve(name);
@@ -110,6 +112,15 @@ public final class StandardStreams {
         }
         reserve(file, command);
         content.writeTo(new CheckedOutput());
+    }
+
+    /** Keeps a result with gaps from replacing an earlier one, which may have none. */
+    static void requireNewForIncomplete(Path file) {
+        if (!isOutput(file) && Files.exists(file)) {
+            throw new MailException(
+                    MailError.CORRUPTION,
+                    file + " is not replaced, as the result is incomplete: name a new file");
+        }
     }
 
     /** {@link System#out} alone hides a broken pipe and a full disk. */

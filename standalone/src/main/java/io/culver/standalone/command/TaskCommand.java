@@ -44,6 +44,9 @@ final class TaskCommand {
                                             "task "
                                                     + number
                                                     + " has no file: it makes none, or is not done"));
+            if (task.isIncomplete()) {
+                StandardStreams.requireNewForIncomplete(path);
+            }
             StandardStreams.write(path, spec, out -> client.download(file.value()).writeTo(out));
             TerminalText.println(spec.commandLine().getOut(), "written to " + path);
             if (task.isIncomplete()) {

@@ -176,6 +176,8 @@ class BackupFilesTest {
             assertRefused("10.0.0.2");
             Files.write(file, sound);
         }
+        Files.writeString(file("login", "nb-7-big-Index.db"), "Inbex");
+        assertEquals(1, new BackupFiles(plan, backup()).damageOfIndexes().size());
     }
 
     @Test

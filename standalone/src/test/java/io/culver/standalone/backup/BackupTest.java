@@ -142,10 +142,20 @@ class BackupTest {
                     "messages that are damaged or missing: 1",
                     Commands.run(1, "account", "pack", "ada", pack + ".new", "--data=" + data)
                             .getLast());
+            assertIncompleteInBackground(data, pack);
+            assertArrayEquals(sound, Files.readAllBytes(pack));
         }
         try (CulverServer _ = Commands.serve(folder.resolve("new"))) {
             Commands.run(0, "account", "unpack", pack + ".new", "--data=" + folder.resolve("new"));
         }
+    }
+
+    private static void assertIncompleteInBackground(Path data, Path pack) {
+        String where = "--data=" + data;
+        String task = Commands.run(0, "account", "pack", "ada", "--background", where).getFirst();
+        String said = Commands.output(1, "task", "wait", task, where);
+        assertTrue(said.contains("is incomplete"), said);
+        Commands.refuses("is not replaced", "task", "download", task, pack.toString(), where);
     }
 
     private static Registry registry(CulverServer server) {

@@ -113,14 +113,10 @@ public final class AccountMoves {
     }
 
     /** As {@link #pack}, but the file has the same parts with or without a legal hold. */
-    public void packWithinRetention(LoginName login, OutputStream to, LongConsumer progress)
+    public void packWithinRetention(
+            LoginName login, OutputStream to, LongConsumer progress, Consumer<AccountParts> check)
             throws IOException {
-        write(
-                ReadAccountRequest.newBuilder().setWithinRetention(true),
-                login,
-                to,
-                progress,
-                _ -> {});
+        write(ReadAccountRequest.newBuilder().setWithinRetention(true), login, to, progress, check);
     }
 
     private void write(

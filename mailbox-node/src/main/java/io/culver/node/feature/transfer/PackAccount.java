@@ -2,6 +2,7 @@ package io.culver.node.feature.transfer;
 
 import io.culver.model.LoginName;
 import io.culver.node.admin.upkeep.ChosenAccounts;
+import io.culver.node.feature.transfer.grpc.DamagedMessages;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -35,8 +36,26 @@ import java.util.function.LongConsumer;
         })
 public record PackAccount(@Argument(label = "NAME", text = ChosenAccounts.NAME) LoginName account)
         implements Operation.WithProgress<TransferTopic, PackAccount.Packed> {
-    /** The progress, and with the file the result. */
-    public record Packed(long messages, Optional<StoredFile> file) {}
+    /**
+     * The progress, and with the file the result.
+     *
+     * @param damaged messages that are damaged or missing; present in the end
+     * @param complete whether there are none; present in the end
+     */
+    public record Packed(
+            long messages,
+            Optional<StoredFile> file,
+            Optional<Long> damaged,
+            Optional<Boolean> complete) {
+        static Packed soFar(long messages) {
+            return new Packed(messages, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        static Packed into(StoredFile file, long messages, long damaged) {
+            return new Packed(
+                    messages, Optional.of(file), Optional.of(damaged), Optional.of(damaged == 0));
+        }
+    }
 
     @Override
     public boolean carriesHolds() {
@@ -51,16 +70,17 @@ public record PackAccount(@Argument(label = "NAME", text = ChosenAccounts.NAME) 
             LongConsumer count =
                     it -> {
                         messages.set(it);
-                        progress.accept(new Packed(it, Optional.empty()));
+                        progress.accept(Packed.soFar(it));
                     };
             var moves = new AccountMoves(OwnService.of(on));
+            var damaged = new DamagedMessages();
             if (on.caller().isOperator()) {
-                moves.pack(account, file, count);
+                moves.pack(account, Optional.empty(), file, count, damaged);
             } else {
                 // Also for officers: what only a hold keeps takes a second pair of eyes.
-                moves.packWithinRetention(account, file, count);
+                moves.packWithinRetention(account, file, count, damaged);
             }
-            return new Packed(messages.get(), Optional.of(file.finish()));
+            return Packed.into(file.finish(), messages.get(), damaged.count());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

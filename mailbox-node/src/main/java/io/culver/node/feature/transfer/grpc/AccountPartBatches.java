@@ -6,6 +6,7 @@ import io.culver.node.feature.transfer.move.AccountPart;
 import io.culver.proto.mailbox.v1.AccountParts;
 import io.culver.transfer.grpc.PackedAccount;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -50,16 +51,20 @@ public final class AccountPartBatches implements Consumer<AccountPart> {
     /** Writes an account to a file, as {@code account pack} does. */
     public static void pack(Path file, LongConsumer progress, Consumer<Consumer<AccountPart>> parts)
             throws IOException {
-        PackedAccount.writeFile(
-                file,
-                to ->
-                        PackedAccount.write(
-                                to,
-                                progress,
-                                out -> {
-                                    var batches = new AccountPartBatches(out);
-                                    parts.accept(batches);
-                                    batches.flush();
-                                }));
+        PackedAccount.writeFile(file, to -> pack(to, progress, parts));
+    }
+
+    /** The same to a stream. */
+    public static void pack(
+            OutputStream to, LongConsumer progress, Consumer<Consumer<AccountPart>> parts)
+            throws IOException {
+        PackedAccount.write(
+                to,
+                progress,
+                out -> {
+                    var batches = new AccountPartBatches(out);
+                    parts.accept(batches);
+                    batches.flush();
+                });
     }
 }

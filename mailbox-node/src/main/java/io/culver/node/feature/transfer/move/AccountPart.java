@@ -81,7 +81,9 @@ public sealed interface AccountPart {
 
     /** Something that the account had, and that cannot go with it, in words. */
     record Dropped(String content) implements AccountPart {
-        /** For each message whose meta cannot be read. */
+        /**
+         * For each message whose meta cannot be read, or that a mailbox has and the store lacks.
+         */
         public static final Dropped DAMAGED_MESSAGE = new Dropped("a damaged message");
 
         static Dropped membershipIn(GroupName group) {

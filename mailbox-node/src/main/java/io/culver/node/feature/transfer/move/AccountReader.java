@@ -35,6 +35,7 @@ import io.culver.storage.catalogue.Section;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,22 +95,43 @@ public final class AccountReader {
 
     private void readContents(
             AccountId account, Roaring64Bitmap emails, Consumer<AccountPart> out) {
+        var missing = new Roaring64Bitmap();
         LongIterator each = emails.getLongIterator();
         while (each.hasNext()) {
             List<EmailId> some = new ArrayList<>();
             while (each.hasNext() && some.size() < MailboxLimits.METAS_PER_READ) {
                 some.add(new EmailId(each.next()));
             }
-            readContents(account, some, out);
+            readSome(account, some, out).forEach(it -> missing.addLong(it.value()));
+        }
+        // What was expunged or deleted may have been swept. What a mailbox still has is lost.
+        if (!missing.isEmpty() && isOpen(account)) {
+            missing.and(NewContents.of(owners.shipped(account).latest()));
+            missing.forEach(_ -> out.accept(AccountPart.Dropped.DAMAGED_MESSAGE));
         }
     }
 
-    private void readContents(AccountId account, List<EmailId> emails, Consumer<AccountPart> out) {
+    private boolean isOpen(AccountId account) {
+        return store.accountLog().head(account).filter(it -> !it.isClosed()).isPresent();
+    }
+
+    /** Returns the messages of which the store lacks the meta or the octets. */
+    private Set<EmailId> readSome(
+            AccountId account, List<EmailId> emails, Consumer<AccountPart> out) {
+        Set<EmailId> missing = new HashSet<>(emails);
+        Consumer<AccountPart> noting =
+                part -> {
+                    if (part instanceof AccountPart.Content it && !it.chunks().isEmpty()) {
+                        missing.remove(it.email());
+                    }
+                    out.accept(part);
+                };
         for (int from = 0; from < emails.size(); ) {
             MetaPage page =
                     store.messages()
                             .get(account, emails.subList(from, emails.size()), StoredMeta.WHOLE);
             page.damaged().forEach(_ -> out.accept(AccountPart.Dropped.DAMAGED_MESSAGE));
+            missing.removeAll(page.damaged());
             Map<EmailId, StoredMeta> some = new LinkedHashMap<>();
             long octets = 0;
             for (var found : page.found().entrySet()) {
@@ -117,13 +139,14 @@ public final class AccountReader {
                 octets += found.getValue().blob().size().octets();
                 if (some.size() == MailboxLimits.BEGINNINGS
                         || octets >= MailboxLimits.BEGINNINGS_OCTETS) {
-                    readChunks(account, some, out);
+                    readChunks(account, some, noting);
                     octets = 0;
                 }
             }
-            readChunks(account, some, out);
+            readChunks(account, some, noting);
             from += page.covered();
         }
+        return missing;
     }
 
     /** Reads the first chunks of these messages concurrently, as most messages have just one. */
