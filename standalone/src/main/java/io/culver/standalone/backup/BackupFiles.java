@@ -87,8 +87,8 @@ final class BackupFiles {
     }
 
     /**
-     * Reads all files but the data, and describes each that is damaged. Cassandra verifies the data
-     * that it reads, but trusts the indexes and filters by which it finds them.
+     * Reads all files but the data, and describes each that is damaged. The data that are read have
+     * checksums, but Cassandra trusts the indexes and filters by which it finds them.
      */
     List<String> damageOfIndexes() throws IOException {
         Queue<String> damage = new ConcurrentLinkedQueue<>();

@@ -80,15 +80,8 @@ public final class AccountMoves {
     /**
      * Writes an account, which can be in use meanwhile, as a {@link PackedAccount}.
      *
+     * @param at the time of the wanted state, if that is not the present one
      * @param progress gets the number of messages so far
-     */
-    public void pack(LoginName login, OutputStream to, LongConsumer progress) throws IOException {
-        pack(login, Optional.empty(), to, progress, _ -> {});
-    }
-
-    /**
-     * The same with the state that it had at a time, if one is given.
-     *
      * @param check also gets each part
      */
     public void pack(
