@@ -125,6 +125,23 @@ public final class Heartbeat {
         }
     }
 
+    /**
+     * Whether a gap has ended within this time, or no node has recorded the end of one yet. Reads
+     * the row, and fails if the store does.
+     */
+    public static boolean hadGapWithin(Duration time, Registry registry, Instant now) {
+        Optional<Beat> stored =
+                registry.find(SECTION, NAME)
+                        .flatMap(it -> Beat.decode(it.value()))
+                        .filter(it -> !it.equals(Beat.FORGOTTEN));
+        if (stored.isEmpty()) {
+            return false;
+        }
+        Beat beat = stored.get();
+        return beat.until(now).abs().compareTo(HeartbeatLimits.GAP) > 0
+                || (beat.gap() != 0 && beat.age() - beat.gap() < time.toSeconds());
+    }
+
     /** Renews the row, unless another node has just done so. Fails if the store does. */
     public void renew() {
         lock.lock();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.heartbeat.Heartbeat;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -30,6 +31,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A second store has the original's bucket, has erased the account, and waits for nothing. */
 class RehearsalTest extends MovingNode {
@@ -80,11 +83,22 @@ class RehearsalTest extends MovingNode {
         return copy;
     }
 
+    private ObjectEnvironment startWithShortKeepOfOriginal() {
+        ObjectEnvironment copy = startCopy(Duration.ZERO);
+        copy.records()
+                .changeInstallation(
+                        it -> it.withToken(it.tokens().getLast(), it.renewed(), Duration.ZERO));
+        return copy;
+    }
+
+    private static void collect(ObjectEnvironment copy) {
+        copy.watch().check();
+        new Collector(copy, new ModelMail()).collectIfDue(ObjectName.hash(ACCOUNT), (_, _) -> {});
+    }
+
     private void run(ObjectEnvironment copy, int days, Runnable original) {
         for (int day = 0; day < days; day++) {
-            copy.watch().check();
-            new Collector(copy, new ModelMail())
-                    .collectIfDue(ObjectName.hash(ACCOUNT), (_, _) -> {});
+            collect(copy);
             original.run();
             clock.advance(DAY);
         }
@@ -137,6 +151,40 @@ class RehearsalTest extends MovingNode {
         run(copy, 100, () -> assertDisplaced(node));
 
         assertEquals(objects, parcels(first));
+    }
+
+    /** The original has the same short {@code keep}, so only the gap in the heartbeat is left. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSnapshotWithoutAnySignWaitsForAStoppedOriginal(boolean hasRecordedGap) {
+        ObjectEnvironment copy = startWithShortKeepOfOriginal();
+        var heartbeat = new Heartbeat(copied.accounts().registry(), clock);
+        heartbeat.renew();
+        clock.advance(HOUR);
+        Runnable beat = hasRecordedGap ? heartbeat::renew : () -> {};
+
+        for (int day = 0; day < 35; day++) {
+            beat.run();
+            run(copy, 1, () -> {});
+        }
+        assertEquals(Optional.empty(), copy.watch().sharedUntil(copy.buckets().getFirst()));
+        assertEquals(objects, parcels(first));
+
+        // A store that is stopped each night still frees its room.
+        beat.run();
+        run(copy, 1, () -> {});
+        assertEquals(List.of(), parcels(first));
+    }
+
+    @Test
+    void aShortKeepHoldsInAStoreWithoutAGap() {
+        ObjectEnvironment copy = startWithShortKeepOfOriginal();
+        new Heartbeat(copied.accounts().registry(), clock).renew();
+
+        collect(copy);
+        collect(copy);
+
+        assertEquals(List.of(), parcels(first));
     }
 
     @Test

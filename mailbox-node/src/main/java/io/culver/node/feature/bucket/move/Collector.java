@@ -1,5 +1,7 @@
 package io.culver.node.feature.bucket.move;
 
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.heartbeat.Heartbeat;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
@@ -60,6 +62,20 @@ public final class Collector {
         }
     }
 
+    /**
+     * After an outage, this store may be a snapshot, and its original stopped: nothing else shows
+     * that. So a short {@code keep} does not hold until that original has had time to come back.
+     */
+    private Duration keep() {
+        Duration keep = environment.times().keep();
+        Duration least = ObjectLimits.OTHER_COPY;
+        Registry registry = environment.store().accounts().registry();
+        return keep.compareTo(least) < 0
+                        && Heartbeat.hadGapWithin(least, registry, environment.now())
+                ? least
+                : keep;
+    }
+
     /** One list of one bucket, account by account. */
     private final class Listing {
         private final int index;
@@ -67,6 +83,8 @@ public final class Collector {
         private final Instant begun;
         private final BiConsumer<AccountId, MailException> failures;
         private final List<ObjectName> objects = new ArrayList<>();
+
+        private final Duration keep = keep();
 
         /** Absent until the first object is due. */
         private Optional<Boolean> mayDelete = Optional.empty();
@@ -130,7 +148,6 @@ public final class Collector {
         }
 
         private boolean isDue(Instant unnamedSince) {
-            Duration keep = environment.times().keep();
             return !unnamedSince.plus(keep).isAfter(begun)
                     && environment.hasPassed(keep, unnamedSince);
         }
