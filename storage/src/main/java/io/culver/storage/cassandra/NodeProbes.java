@@ -61,7 +61,7 @@ final class NodeProbes {
         this.session = session;
         policy = UnresponsiveNodesLast.of(session);
         read = session.prepare(READ);
-        clock = session.prepare(CLOCK);
+        clock = Answers.prepare(session, CLOCK);
     }
 
     /** Probes until the session is closed. */
@@ -119,6 +119,7 @@ final class NodeProbes {
         long sent = System.nanoTime();
         Consumer<AsyncResultSet> note =
                 answer -> {
+                    Answers.requireFit(answer);
                     if (System.nanoTime() - sent <= CLOCK_TIME.toNanos()) {
                         timestamps.saw(node, Objects.requireNonNull(answer.one()).getLong(0));
                         timestamps.follow(live);
