@@ -1,5 +1,12 @@
 package io.culver.standalone.operator;
 
+import java.util.regex.Pattern;
+import io.culver.model.Octets;
+import java.nio.charset.StandardCharsets;
+import io.culver.mailbox.store.CoreSections;
+import io.culver.testkit.Eventually;
+import io.culver.mailbox.limits.ObjectLimits;
+import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.Pause;
@@ -47,6 +54,8 @@ import tools.jackson.databind.node.ObjectNode;
  * an HTTP front end.
  */
 final class Twin implements AutoCloseable {
+    private static final Pattern AGE = Pattern.compile(" age=(\\d+)");
+
     static final JsonMapper JSON = new JsonMapper();
 
     /** Rounds that come more often run by themselves while a seed runs. */
@@ -111,6 +120,20 @@ final class Twin implements AutoCloseable {
     void restart(String... more) throws IOException {
         String[] all = Stream.concat(keys.stream(), Stream.of(more)).toArray(String[]::new);
         restartBy(_ -> site.restart(all));
+    }
+
+    /** Ends the weeks after a jump of the clock in which a short keep does not hold. */
+    void ageLastGap() {
+        long weeks = ObjectLimits.OTHER_COPY.toSeconds();
+        Registry registry = site.registry();
+        Eventually.eventually(() -> {
+            core().heartbeat().renew();
+            var row = registry.find(CoreSections.STORE.at().text(), "heartbeat").orElseThrow();
+            String aged =
+                    AGE.matcher(new String(row.value().toArray(), StandardCharsets.US_ASCII))
+                            .replaceFirst(it -> " age=" + (Long.parseLong(it.group(1)) + weeks));
+            return registry.replace(row, Octets.wrap(aged.getBytes(StandardCharsets.US_ASCII)));
+        });
     }
 
     MailboxNode node() {

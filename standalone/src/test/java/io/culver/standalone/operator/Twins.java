@@ -138,6 +138,7 @@ final class Twins implements AutoCloseable {
         keys++;
         Files.writeString(keyFile, key(keys) + key(keys - 1));
         each(it -> {
+            it.ageLastGap();
             it.restart("objects.round=1s", "objects.audit=0s", "objects.keep=0s");
             it.bucket.forgetOtherCopies();
         });
