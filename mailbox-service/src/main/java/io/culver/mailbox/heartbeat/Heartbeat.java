@@ -129,7 +129,7 @@ public final class Heartbeat {
      * Whether a gap has ended within this time, or no node has recorded the end of one yet. Reads
      * the row, and fails if the store does.
      */
-    public static boolean hadGapWithin(Duration time, Registry registry, Instant now) {
+    public boolean hadGapWithin(Duration time) {
         Optional<Beat> stored =
                 registry.find(SECTION, NAME)
                         .flatMap(it -> Beat.decode(it.value()))
@@ -138,7 +138,7 @@ public final class Heartbeat {
             return false;
         }
         Beat beat = stored.get();
-        return beat.until(now).abs().compareTo(HeartbeatLimits.GAP) > 0
+        return beat.until(clock.instant()).abs().compareTo(HeartbeatLimits.GAP) > 0
                 || (beat.gap() != 0 && beat.age() - beat.gap() < time.toSeconds());
     }
 

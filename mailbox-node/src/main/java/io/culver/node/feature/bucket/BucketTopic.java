@@ -41,7 +41,8 @@ public record BucketTopic(Optional<ObjectStorage> storage, Optional<ObjectComman
                         mail.textSearch(),
                         mail.indexCopies(),
                         core.node().peers(),
-                        mail.damages());
+                        mail.damages(),
+                        core.heartbeat());
         return new BucketTopic(
                 storage,
                 storage.map(it ->

@@ -1,6 +1,7 @@
 package io.culver.node.feature.bucket;
 
 import io.culver.mailbox.contents.DamagedContents;
+import io.culver.mailbox.heartbeat.Heartbeat;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.search.IndexCopies;
@@ -13,6 +14,7 @@ import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.node.feature.bucket.move.ContentAges;
 import io.culver.node.feature.bucket.move.MoverPorts;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +31,8 @@ public record NodeMoverPorts(
         TextSearch search,
         IndexCopies indexes,
         Peers peers,
-        DamagedContents damages)
+        DamagedContents damages,
+        Heartbeat heartbeat)
         implements MoverPorts {
 
     @Override
@@ -85,6 +88,11 @@ public record NodeMoverPorts(
                     "Rows stay while mailbox node %s has no bucket, is silent or too old"
                             .formatted(node.get()));
         }
+    }
+
+    @Override
+    public boolean hadOutageWithin(Duration time) {
+        return heartbeat.hadGapWithin(time);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.culver.node.feature.bucket;
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.codec.meta.StoredMeta;
+import io.culver.mailbox.heartbeat.Heartbeat;
 import io.culver.mailbox.ingest.BlobReader;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
@@ -23,6 +24,7 @@ import io.culver.node.feature.bucket.move.MoverPorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -55,6 +57,7 @@ final class ModelMail implements MoverPorts {
     long nextEmail = 1;
     String rareValue = "1";
     BooleanSupplier hasEarlierNodes = () -> false;
+    Optional<Heartbeat> heartbeat = Optional.empty();
 
     Runnable afterAges = () -> {};
 
@@ -130,6 +133,11 @@ final class ModelMail implements MoverPorts {
         if (hasEarlierNodes.getAsBoolean()) {
             throw new MailException(MailError.UNAVAILABLE, "an earlier version runs");
         }
+    }
+
+    @Override
+    public boolean hadOutageWithin(Duration time) {
+        return heartbeat.filter(it -> it.hadGapWithin(time)).isPresent();
     }
 
     @Override

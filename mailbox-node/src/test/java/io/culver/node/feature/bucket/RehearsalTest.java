@@ -39,6 +39,7 @@ class RehearsalTest extends MovingNode {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final Store copied = MemoryStore.open();
+    private final Heartbeat heartbeat = new Heartbeat(copied.accounts().registry(), clock);
     private List<String> objects = List.of();
 
     @BeforeEach
@@ -91,9 +92,11 @@ class RehearsalTest extends MovingNode {
         return copy;
     }
 
-    private static void collect(ObjectEnvironment copy) {
+    private void collect(ObjectEnvironment copy) {
+        var erased = new ModelMail();
+        erased.heartbeat = Optional.of(heartbeat);
         copy.watch().check();
-        new Collector(copy, new ModelMail()).collectIfDue(ObjectName.hash(ACCOUNT), (_, _) -> {});
+        new Collector(copy, erased).collectIfDue(ObjectName.hash(ACCOUNT), (_, _) -> {});
     }
 
     private void run(ObjectEnvironment copy, int days, Runnable original) {
@@ -158,7 +161,6 @@ class RehearsalTest extends MovingNode {
     @ValueSource(booleans = {false, true})
     void aSnapshotWithoutAnySignWaitsForAStoppedOriginal(boolean hasRecordedGap) {
         ObjectEnvironment copy = startWithShortKeepOfOriginal();
-        var heartbeat = new Heartbeat(copied.accounts().registry(), clock);
         heartbeat.renew();
         clock.advance(HOUR);
         Runnable beat = hasRecordedGap ? heartbeat::renew : () -> {};
@@ -179,7 +181,7 @@ class RehearsalTest extends MovingNode {
     @Test
     void aShortKeepHoldsInAStoreWithoutAGap() {
         ObjectEnvironment copy = startWithShortKeepOfOriginal();
-        new Heartbeat(copied.accounts().registry(), clock).renew();
+        heartbeat.renew();
 
         collect(copy);
         collect(copy);

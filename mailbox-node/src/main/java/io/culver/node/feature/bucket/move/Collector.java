@@ -1,7 +1,5 @@
 package io.culver.node.feature.bucket.move;
 
-import io.culver.accounts.store.Registry;
-import io.culver.mailbox.heartbeat.Heartbeat;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
@@ -69,11 +67,7 @@ public final class Collector {
     private Duration keep() {
         Duration keep = environment.times().keep();
         Duration least = ObjectLimits.OTHER_COPY;
-        Registry registry = environment.store().accounts().registry();
-        return keep.compareTo(least) < 0
-                        && Heartbeat.hadGapWithin(least, registry, environment.now())
-                ? least
-                : keep;
+        return keep.compareTo(least) < 0 && ports.hadOutageWithin(least) ? least : keep;
     }
 
     /** One list of one bucket, account by account. */

@@ -2,6 +2,7 @@ package io.culver.node.feature.bucket.move;
 
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 
@@ -24,6 +25,9 @@ public interface MoverPorts {
      * expunged.
      */
     void requireReadersEverywhere();
+
+    /** Whether the store was not served at some moment of this time, as far as it knows. */
+    boolean hadOutageWithin(Duration time);
 
     /** The blobs that the account's index manifest names. */
     Set<UUID> indexFiles(AccountId account);
