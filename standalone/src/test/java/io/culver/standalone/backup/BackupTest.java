@@ -94,13 +94,13 @@ class BackupTest {
             assertEquals(
                     List.of(first + " is whole"),
                     Commands.run(0, "backup", "--check", first.toString()));
-            Optional<LastBackup> last = LastBackup.anywhere(registry(server));
+            Optional<LastBackup> last = LastBackup.anywhere(registry(server), Instant.now());
             table = FileDamage.last(data.resolve("store"), ".*\\.sst");
             FileDamage.flip(table, 10, 0);
 
             Commands.refuses(table.toString(), "backup", "--data=" + data, folder + "/second");
 
-            assertEquals(last, LastBackup.anywhere(registry(server)));
+            assertEquals(last, LastBackup.anywhere(registry(server), Instant.now()));
         }
         Commands.refuses(
                 first + "/rocksdb/" + table.getFileName(), "backup", "--check", first.toString());

@@ -119,7 +119,8 @@ public final class EncryptionTopic implements Topic {
     }
 
     Optional<Instant> lastBackup() {
-        return LastBackup.anywhere(registry()).map(LastBackup::begun);
+        return LastBackup.anywhere(registry(), core.node().clock().instant())
+                .map(LastBackup::begun);
     }
 
     KeyChain requireChain() {

@@ -5,6 +5,7 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.round.Round;
 import io.culver.node.frame.api.Topic;
 import io.micrometer.core.instrument.Gauge;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
@@ -13,16 +14,18 @@ public final class LastBackupTopic implements Topic {
     private static final Duration BETWEEN_READS = Duration.ofMinutes(5);
 
     private final Registry registry;
+    private final Clock clock;
 
-    /** Zero without a backup, and not a number before the first read. */
+    /** Zero without a backup of known age, and not a number before the first read. */
     private volatile double seconds = Double.NaN;
 
-    private LastBackupTopic(Registry registry) {
+    private LastBackupTopic(Registry registry, Clock clock) {
         this.registry = registry;
+        this.clock = clock;
     }
 
     public static LastBackupTopic of(MailboxService core) {
-        var topic = new LastBackupTopic(core.accounts().store().registry());
+        var topic = new LastBackupTopic(core.accounts().store().registry(), core.node().clock());
         Gauge.builder("culver_last_backup_timestamp_seconds", topic, it -> it.seconds)
                 .register(core.node().meters());
         return topic;
@@ -35,6 +38,9 @@ public final class LastBackupTopic implements Topic {
 
     private void read() {
         seconds =
-                LastBackup.of(registry).map(it -> (double) it.begun().getEpochSecond()).orElse(0.0);
+                LastBackup.of(registry)
+                        .filter(it -> it.isPast(clock.instant()))
+                        .map(it -> (double) it.begun().getEpochSecond())
+                        .orElse(0.0);
     }
 }
