@@ -664,7 +664,7 @@ culver:
     # the store, they wait at least 10 seconds.
     abandon: 1h
     # How long an object stays in the bucket after the store has stopped using it. A backup can be restored for
-    # as long.
+    # as long. For 35 days after an outage, a lower value counts as 35 days.
     keep: 35d
     # How often Culver lists the buckets to find lost and unused objects.
     audit: 14d
