@@ -176,7 +176,7 @@ public final class SearchService implements AutoCloseable {
                         recent,
                         follower,
                         renewal::awaitBriefly,
-                        renewal::awaitCutMail),
+                        renewal::awaitText),
                 findInCopy,
                 new EagerFollower(
                         follower, config.isEager(), indexes::isHere, hasCopy, timer, random),

@@ -15,8 +15,7 @@ import java.util.function.Supplier;
  *     io.culver.model.MailException}
  * @param time the processor time that a worker may use
  * @param used receives the processor time that a worker has used
- * @param parts receives the text of a long document; again from its beginning if a worker is
- *     replaced
+ * @param parts receives the text of a long document
  */
 public record Document(
         String key,

@@ -215,6 +215,13 @@ final class Worker implements Closeable {
 
     private Optional<WorkerExit> exit() {
         try {
+            // A worker that is still alive then ends, and need not be waited for.
+            process.getOutputStream().close();
+            process.getInputStream().close();
+        } catch (IOException _) {
+            // It has ended.
+        }
+        try {
             boolean hasEnded = process.waitFor(EXIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return hasEnded ? WorkerExit.of(process.exitValue()) : Optional.empty();
         } catch (InterruptedException _) {

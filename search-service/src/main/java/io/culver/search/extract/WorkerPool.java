@@ -43,8 +43,8 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
      */
     private boolean isBusy;
 
-    /** How documents have made workers fail, by the key of the document. */
-    private final Cache<String, Failures> fatal =
+    /** Why documents are skipped that made workers fail, by the key of the document. */
+    private final Cache<String, SkipReason> fatal =
             Caffeine.newBuilder()
                     .maximumSize(SearchLimits.SKIPPED_DOCUMENTS)
                     .expireAfterWrite(SearchLimits.SKIPPED_FOR)
@@ -73,9 +73,9 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
 
     @Override
     public DocumentText read(Document document) {
-        Failures known = fatal.getIfPresent(document.key());
-        if (known != null && known.areFinal()) {
-            return DocumentText.skipped(known.reason());
+        SkipReason known = fatal.getIfPresent(document.key());
+        if (known != null) {
+            return DocumentText.skipped(known);
         }
         try {
             permits.acquire();
@@ -90,7 +90,9 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
         }
     }
 
+    /** Retries a crash at once: its caller must not answer a search without the document. */
     private DocumentText readByAny(Document document) {
+        int crashes = 0;
         while (true) {
             Optional<Worker> worker = acquire();
             if (worker.isEmpty()) {
@@ -99,32 +101,26 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
             boolean isFresh = worker.get().documents() == 0;
             Reading reading = readBy(worker.get(), document);
             DocumentText text = reading.text;
-            if (reading.isWorkerAlive
-                    || text.skipped().map(SkipReason.START::equals).orElse(true)) {
+            if (reading.isWorkerAlive || text.skipped().isEmpty()) {
                 return text;
             }
             SkipReason reason = text.skipped().get();
-            if (reason == SkipReason.MESSAGE) {
+            if (reason == SkipReason.START) {
+                log.atWarn()
+                        .log(
+                                "Attachment could not be written for its worker; it is read again later");
+                return text;
+            } else if (reason == SkipReason.MESSAGE) {
                 return text; // the caller wants no more
             }
             // A used worker may have failed because of earlier documents: this one is tried again.
             // So it is if the compiler may have taken its time.
-            if (!worker.get().isOptimized() && (isFresh || reason == SkipReason.TIME)) {
-                fatal.asMap().merge(document.key(), new Failures(reason, 1), Failures::plus);
+            boolean counts = !worker.get().isOptimized() && (isFresh || reason == SkipReason.TIME);
+            if (counts && (!reason.isCrash() || ++crashes > SearchLimits.CRASH_RETRIES)) {
+                fatal.put(document.key(), reason);
                 return text;
             }
-        }
-    }
-
-    /** The workers that one document has ended, and the last reason. */
-    private record Failures(SkipReason reason, int count) {
-        Failures plus(Failures later) {
-            return new Failures(later.reason, count + later.count);
-        }
-
-        /** Only a crash may have had another cause than the document. */
-        boolean areFinal() {
-            return !reason.isCrash() || count > SearchLimits.CRASH_RETRIES;
+            document.parts().restart();
         }
     }
 

@@ -9,7 +9,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -417,9 +416,14 @@ public final class AccountIndex implements Closeable {
     private <C extends Collector, T> T search(
             Query query, CollectorManager<C, T> collectors, Executor helpers, QueryTimeout timeout)
             throws IOException {
+        return readSearched(it -> IndexReaders.search(it, query, collectors, helpers, timeout));
+    }
+
+    /** Runs a function on the reader that searches use. */
+    public <T> T readSearched(ReaderFunction<T> function) throws IOException {
         DirectoryReader reader = indexed();
         try {
-            return IndexReaders.search(reader, query, collectors, helpers, timeout);
+            return function.apply(reader);
         } finally {
             readers.release(reader);
         }
@@ -438,11 +442,6 @@ public final class AccountIndex implements Closeable {
     /** Computes something from an index. */
     public interface ReaderFunction<T> {
         T apply(DirectoryReader reader) throws IOException;
-    }
-
-    /** The attached documents that are missing or cut short, for each message that has any. */
-    public Map<EmailId, SkippedDocuments> skipped() throws IOException {
-        return read(SkippedDocuments::in);
     }
 
     /** The number of messages. */

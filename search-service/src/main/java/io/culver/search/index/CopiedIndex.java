@@ -96,6 +96,11 @@ public final class CopiedIndex implements Closeable {
         added.addDocument(prepared.document());
     }
 
+    /** Whether the files lack a document for which no worker was available. */
+    public boolean awaitsWorker() throws IOException {
+        return !SkippedDocuments.awaitingWorker(copy).isEmpty();
+    }
+
     /** Absent if the files are known to have no message that an earlier version has cut. */
     public Optional<CutSigns> cutSigns() throws IOException {
         return stamp.isWhole() ? Optional.empty() : Optional.of(CutSigns.in(copy));

@@ -2,14 +2,14 @@ package io.culver.search.index;
 
 import io.culver.model.EmailId;
 import io.culver.search.extract.wire.SkipReason;
-import io.culver.search.limits.SearchLimits;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.apache.lucene.index.DirectoryReader;
+import java.util.function.LongPredicate;
 import org.apache.lucene.index.DocValues;
+import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.search.DocIdSetIterator;
@@ -20,32 +20,20 @@ import org.apache.lucene.util.Bits;
  *
  * @param count the number of documents
  * @param reasons empty for messages that early versions indexed
- * @param retries how often they were read again after a worker had crashed
  */
-public record SkippedDocuments(int count, Set<SkipReason> reasons, int retries) {
+public record SkippedDocuments(int count, Set<SkipReason> reasons) {
     public static final SkippedDocuments NONE = new SkippedDocuments(0, Set.of());
 
     /** The bits of the count in {@link #toNumber}; above them is a bit for each reason. */
     private static final int COUNT_BITS = 16;
 
-    /** The position of the retries, above the reasons. Version 0.7 ignores them. */
-    private static final int RETRIES_SHIFT = 28;
-
     public SkippedDocuments {
         reasons = Set.copyOf(reasons);
     }
 
-    /** Documents that were not retried. */
-    public SkippedDocuments(int count, Set<SkipReason> reasons) {
-        this(count, reasons, 0);
-    }
-
     /** Decodes {@link #toNumber}. */
     public SkippedDocuments(long number) {
-        this(
-                (int) number & ((1 << COUNT_BITS) - 1),
-                reasons(number >>> COUNT_BITS),
-                (int) (number >>> RETRIES_SHIFT));
+        this((int) number & ((1 << COUNT_BITS) - 1), reasons(number >>> COUNT_BITS));
     }
 
     private static Set<SkipReason> reasons(long bits) {
@@ -60,25 +48,31 @@ public record SkippedDocuments(int count, Set<SkipReason> reasons, int retries) 
 
     /** Whether a value of {@link #toNumber} has a reason that may pass: a fault of the server. */
     public static boolean isPassing(long number) {
-        if (number == 0) {
-            return false;
-        }
-        var skipped = new SkippedDocuments(number);
-        return skipped.reasons.contains(SkipReason.START)
-                || skipped.reasons.contains(SkipReason.DAMAGED)
-                || (skipped.retries < SearchLimits.CRASH_RETRIES
-                        && skipped.reasons.stream().anyMatch(SkipReason::isCrash));
+        long passing = 1L << SkipReason.START.bit() | 1L << SkipReason.DAMAGED.bit();
+        return (number >>> COUNT_BITS & passing) != 0;
+    }
+
+    /** Whether a value of {@link #toNumber} has a document for which no worker was available. */
+    public static boolean awaitWorker(long number) {
+        return (number >>> COUNT_BITS >>> SkipReason.START.bit() & 1) == 1;
     }
 
     /** Reads the skipped documents of all messages of an index. */
-    static Map<EmailId, SkippedDocuments> in(DirectoryReader reader) throws IOException {
+    public static Map<EmailId, SkippedDocuments> in(IndexReader reader) throws IOException {
+        return in(reader, _ -> true);
+    }
+
+    private static Map<EmailId, SkippedDocuments> in(IndexReader reader, LongPredicate isWanted)
+            throws IOException {
         Map<EmailId, SkippedDocuments> all = new HashMap<>();
         for (LeafReaderContext leaf : reader.leaves()) {
             NumericDocValues numbers = DocValues.getNumeric(leaf.reader(), IndexFields.SKIPPED);
-            NumericDocValues ids = DocValues.getNumeric(leaf.reader(), IndexFields.EMAIL_ID);
             Bits live = leaf.reader().getLiveDocs();
             while (numbers.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
-                if (live == null || live.get(numbers.docID())) {
+                if (isWanted.test(numbers.longValue())
+                        && (live == null || live.get(numbers.docID()))) {
+                    NumericDocValues ids =
+                            DocValues.getNumeric(leaf.reader(), IndexFields.EMAIL_ID);
                     all.put(
                             new EmailId(OutdatedMail.value(ids, numbers.docID())),
                             new SkippedDocuments(numbers.longValue()));
@@ -86,6 +80,11 @@ public record SkippedDocuments(int count, Set<SkipReason> reasons, int retries) 
             }
         }
         return all;
+    }
+
+    /** The messages with a document that waits for a worker. Until then, no body is searched. */
+    public static Set<EmailId> awaitingWorker(IndexReader reader) throws IOException {
+        return in(reader, SkippedDocuments::awaitWorker).keySet();
     }
 
     /**
@@ -96,6 +95,6 @@ public record SkippedDocuments(int count, Set<SkipReason> reasons, int retries) 
         for (SkipReason reason : reasons) {
             bits |= 1 << reason.bit();
         }
-        return retries << RETRIES_SHIFT | bits << COUNT_BITS | count;
+        return bits << COUNT_BITS | count;
     }
 }

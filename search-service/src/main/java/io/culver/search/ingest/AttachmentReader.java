@@ -47,12 +47,10 @@ final class AttachmentReader {
     /**
      * Returns the text of a message's documents, as far as it fits the heap.
      *
-     * @param retries how often they were read before because a worker had crashed, including this
-     *     time
      * @throws io.culver.model.MailException NO_SUCH_MESSAGE if the message was deleted
      */
-    Texts read(EmailId email, MessageMeta meta, int retries) {
-        var reading = new Reading(email, meta, new SkippedDocuments(0, Set.of(), retries));
+    Texts read(EmailId email, MessageMeta meta) {
+        var reading = new Reading(email, meta, SkippedDocuments.NONE);
         List<BodyPart.Leaf> all = AttachedDocuments.of(meta.structure());
         for (int i = 0; i < all.size(); i++) {
             if (i < SearchLimits.ATTACHMENTS_PER_MESSAGE) {
@@ -88,7 +86,8 @@ final class AttachmentReader {
      * The texts of a message's documents.
      *
      * @param skipped the documents that are missing or cut short
-     * @param unread the documents whose text did not fit, which are left to {@link #stream}
+     * @param unread the documents for which heap or time did not suffice, which are left to {@link
+     *     #stream}
      */
     record Texts(List<String> texts, SkippedDocuments skipped, List<Unread> unread) {
         static final Texts NONE = new Texts(List.of(), SkippedDocuments.NONE);
@@ -121,31 +120,30 @@ final class AttachmentReader {
         private final List<String> texts = new ArrayList<>();
         private final List<Unread> unread = new ArrayList<>();
         private final Set<SkipReason> reasons = EnumSet.noneOf(SkipReason.class);
-        private final boolean isFirst;
+
         private Duration used = Duration.ZERO;
         private long chars;
         private int skipped;
-        private int retries;
 
         Reading(EmailId email, MessageMeta meta, SkippedDocuments before) {
             this.email = email;
             this.sha256 = meta.sha256();
             this.skipped = before.count();
-            this.retries = before.retries();
-            this.isFirst = retries == 0;
+
             reasons.addAll(before.reasons());
         }
 
         SkippedDocuments skipped() {
-            return new SkippedDocuments(skipped, reasons, skipped == 0 ? 0 : retries);
+            return new SkippedDocuments(skipped, reasons);
         }
 
         void read(BodyPart.Leaf leaf) {
-            if (chars >= SearchLimits.ATTACHMENT_CHARS_HELD) {
+            if (chars >= SearchLimits.ATTACHMENT_CHARS_HELD
+                    || used.compareTo(SearchLimits.ATTACHMENT_TIME_PER_MESSAGE) >= 0) {
                 unread.add(new Unread(leaf, false));
                 return;
             }
-            DocumentText read = brief(leaf, SearchLimits.ATTACHMENT_TIME_PER_MESSAGE, texts::add);
+            DocumentText read = brief(leaf, texts::add);
             if (isLong(read)) {
                 unread.add(new Unread(leaf, true));
             } else {
@@ -155,29 +153,47 @@ final class AttachmentReader {
 
         void stream(Unread document, TextSink sink) {
             if (!document.isLong) {
-                DocumentText read =
-                        brief(document.leaf, SearchLimits.LONG_ATTACHMENT_TIME, sink::add);
+                DocumentText read = brief(document.leaf, sink::add);
                 if (!isLong(read)) {
                     note(read.skipped());
                     return;
                 }
             }
-            TextSink.Text running = sink.open();
-            DocumentText.Parts parts =
-                    (part, isRunning) -> {
-                        if (isRunning) {
-                            running.append(part);
-                        } else {
-                            sink.add(part);
-                        }
-                        chars += part.length();
-                        return chars < SearchLimits.ATTACHMENT_CHARS_PER_MESSAGE;
-                    };
-            DocumentText last =
-                    text(document.leaf, SearchLimits.LONG_ATTACHMENT_TIME, Optional.of(parts));
-            running.end();
+            var parts = new LongText(sink);
+            DocumentText last = text(document.leaf, Optional.of(parts));
+            parts.running.end();
             sink.add(last.text());
             note(last.skipped());
+        }
+
+        /** Passes on the parts of one long document. */
+        private final class LongText implements DocumentText.Parts {
+            private final TextSink sink;
+            private final long charsBefore = chars;
+            private TextSink.Text running;
+
+            LongText(TextSink sink) {
+                this.sink = sink;
+                this.running = sink.open();
+            }
+
+            @Override
+            public boolean take(String part, boolean isRunning) {
+                if (isRunning) {
+                    running.append(part);
+                } else {
+                    sink.add(part);
+                }
+                chars += part.length();
+                return chars < SearchLimits.ATTACHMENT_CHARS_PER_MESSAGE;
+            }
+
+            @Override
+            public void restart() {
+                running.end();
+                running = sink.open();
+                chars = charsBefore;
+            }
         }
 
         /** One that reaches a limit without even the names of many files is a bomb. */
@@ -187,8 +203,8 @@ final class AttachmentReader {
         }
 
         /** The beginning of a long document is kept, too, as reading all of it may fail. */
-        private DocumentText brief(BodyPart.Leaf leaf, Duration allowed, Consumer<String> out) {
-            DocumentText read = text(leaf, allowed, Optional.empty());
+        private DocumentText brief(BodyPart.Leaf leaf, Consumer<String> out) {
+            DocumentText read = text(leaf, Optional.empty());
             chars += read.text().length();
             if (!read.text().isEmpty()) {
                 out.accept(read.text());
@@ -205,11 +221,9 @@ final class AttachmentReader {
         }
 
         /**
-         * @param allowed the processor time for all documents
          * @param parts absent unless the document is long
          */
-        private DocumentText text(
-                BodyPart.Leaf leaf, Duration allowed, Optional<DocumentText.Parts> parts) {
+        private DocumentText text(BodyPart.Leaf leaf, Optional<DocumentText.Parts> parts) {
             Optional<TransferEncoding> encoding = TransferEncoding.of(leaf.fields().encoding());
             if (encoding.isEmpty()) {
                 return DocumentText.skipped(SkipReason.CORRUPT);
@@ -218,15 +232,10 @@ final class AttachmentReader {
                 return DocumentText.skipped(SkipReason.SIZE);
             }
             if (chars >= SearchLimits.ATTACHMENT_CHARS_PER_MESSAGE
-                    || used.compareTo(allowed) >= 0) {
+                    || used.compareTo(SearchLimits.LONG_ATTACHMENT_TIME) >= 0) {
                 return DocumentText.skipped(SkipReason.MESSAGE);
             }
-            Document document = document(leaf, encoding.get(), parts);
-            DocumentText text = documents.read(document);
-            if (isFirst && text.skipped().filter(SkipReason::isCrash).isPresent()) {
-                retries = 1; // at once, so that no search misses a document for one killed worker
-                text = documents.read(document);
-            }
+            DocumentText text = documents.read(document(leaf, encoding.get(), parts));
             if (!text.skipped().equals(Optional.of(SkipReason.OFF))) {
                 hasParsed = true;
             }

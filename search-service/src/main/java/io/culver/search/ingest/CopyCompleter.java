@@ -31,7 +31,7 @@ public final class CopyCompleter {
     public Optional<ModSeq> complete(AccountId account, CopiedIndex index) throws IOException {
         Optional<AccountFeed.AddedContents> added =
                 feed.since(account, index.indexedSeq(), index.newest());
-        if (added.isEmpty()) {
+        if (added.isEmpty() || index.awaitsWorker()) {
             return Optional.empty();
         }
         // If the log no longer reaches back to the copy, these are all messages.
@@ -49,7 +49,7 @@ public final class CopyCompleter {
             return Optional.empty();
         }
         var texts = RecentTexts.read(contents, missing);
-        if (texts.isTooLong()) {
+        if (texts.needIndex()) {
             return Optional.empty();
         }
         for (MailText text : texts.all()) {

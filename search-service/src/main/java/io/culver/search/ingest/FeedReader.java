@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
 
 /**
  * Reads messages from an account's feed, in batches that fit the heap. A damaged message has only
@@ -51,18 +50,6 @@ final class FeedReader {
      * @param batches returns false to stop
      */
     void read(List<EmailId> emails, Predicate<List<StoredMail>> batches) {
-        read(emails, _ -> 0, batches);
-    }
-
-    /**
-     * The same for messages that were read before.
-     *
-     * @param retries see {@link AttachmentReader#read}
-     */
-    void read(
-            List<EmailId> emails,
-            ToIntFunction<EmailId> retries,
-            Predicate<List<StoredMail>> batches) {
         List<StoredMail> damaged = new ArrayList<>();
         Map<EmailId, MessageMeta> known = describe(emails, damaged);
         if (!damaged.isEmpty() && !batches.test(damaged)) {
@@ -75,8 +62,7 @@ final class FeedReader {
                     new Request(
                             entry.getKey(),
                             entry.getValue(),
-                            TextSpans.of(entry.getValue().structure()),
-                            retries.applyAsInt(entry.getKey()));
+                            TextSpans.of(entry.getValue().structure()));
             if (!batch.isEmpty()
                     && octets + request.octets() > SearchLimits.BATCH_OCTETS.octets()) {
                 if (!readBatch(batch, batches)) {
@@ -107,7 +93,6 @@ final class FeedReader {
                             email,
                             Optional.empty(),
                             Optional.of(() -> new MailText(email, List.of(), List.of(), List.of())),
-                            0,
                             attachments.damaged(email)));
         } else {
             emails.forEach(email -> known.putAll(describe(List.of(email), damaged)));
@@ -148,8 +133,7 @@ final class FeedReader {
             return Optional.of(mail); // it is damaged
         }
         try {
-            return mail.meta.map(
-                    meta -> mail.with(attachments.read(mail.email, meta, mail.retries)));
+            return mail.meta.map(meta -> mail.with(attachments.read(mail.email, meta)));
         } catch (MailException e) {
             return isDeleted(e)
                     ? Optional.empty()
@@ -192,7 +176,6 @@ final class FeedReader {
                 email,
                 Optional.of(meta),
                 decoding(email, meta, SparseMessage.keptHeader(meta)),
-                0,
                 attachments.damaged(email));
     }
 
@@ -250,7 +233,7 @@ final class FeedReader {
     }
 
     /** A message to read. */
-    private record Request(EmailId email, MessageMeta meta, List<Span> spans, int retries) {
+    private record Request(EmailId email, MessageMeta meta, List<Span> spans) {
         long octets() {
             return spans.stream().mapToLong(Span::length).sum();
         }
@@ -267,8 +250,7 @@ final class FeedReader {
         }
 
         StoredMail with(Optional<Supplier<MailText>> own) {
-            return new StoredMail(
-                    email, Optional.of(meta), own, retries, AttachmentReader.Texts.NONE);
+            return new StoredMail(email, Optional.of(meta), own, AttachmentReader.Texts.NONE);
         }
     }
 
@@ -282,10 +264,9 @@ final class FeedReader {
             EmailId email,
             Optional<MessageMeta> meta,
             Optional<Supplier<MailText>> own,
-            int retries,
             AttachmentReader.Texts attached) {
         StoredMail with(AttachmentReader.Texts attached) {
-            return new StoredMail(email, meta, own, retries, attached);
+            return new StoredMail(email, meta, own, attached);
         }
 
         /** Whether its text has to be {@linkplain #stream streamed}. */

@@ -107,12 +107,19 @@ public final class IndexRenewal implements AutoCloseable {
 
     /**
      * Waits until an account's open index has no message that an earlier version has cut, or an
-     * attempt at that has failed. An account without such mail waits for no other one.
+     * attempt at that has failed. An account without such mail waits for no other one. If documents
+     * wait for a worker, they are tried at once.
      *
      * @throws CancelledException if the caller cancels first
      * @throws MailException from the feed
      */
-    public void awaitCutMail(AccountId account, Cancellation caller) {
+    public void awaitText(AccountId account, Cancellation caller) {
+        Renewal failed = renewals.get(account);
+        if (failed != null && failed.lacksWorkers) {
+            CompletableFuture<Boolean> next = failed.passEnd.get();
+            failed.resume();
+            caller.await(next);
+        }
         if (!indexes.mayMissText(account)) {
             return;
         }
@@ -182,6 +189,16 @@ public final class IndexRenewal implements AutoCloseable {
         private final AtomicReference<CompletableFuture<Boolean>> step =
                 new AtomicReference<>(new CompletableFuture<>());
 
+        /** Completes when the current or next pass has ended. */
+        private final AtomicReference<CompletableFuture<Boolean>> passEnd =
+                new AtomicReference<>(new CompletableFuture<>());
+
+        /** Whether it waits for its next pass. */
+        private final AtomicBoolean isResting = new AtomicBoolean();
+
+        /** Whether the last pass has found no worker. */
+        private volatile boolean lacksWorkers;
+
         private final AtomicBoolean isAwaited = new AtomicBoolean();
         private RenewalPass pass;
         private int failures;
@@ -245,14 +262,25 @@ public final class IndexRenewal implements AutoCloseable {
                 end();
                 return;
             }
+            Duration delay = backoff.after(failures);
+            lacksWorkers = pass.lacksWorkers();
             pass = passes.apply(account);
+            isResting.set(true);
             passed.complete(false);
-            retryAfter(backoff.after(failures));
+            passEnd.getAndSet(new CompletableFuture<>()).complete(false);
+            retryAfter(delay);
+        }
+
+        /** Begins the next pass, unless it has begun. */
+        void resume() {
+            if (isResting.getAndSet(false)) {
+                submit();
+            }
         }
 
         private void retryAfter(Duration delay) {
             try {
-                var _ = timer.schedule(this::submit, delay.toMillis(), TimeUnit.MILLISECONDS);
+                var _ = timer.schedule(this::resume, delay.toMillis(), TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException _) {
                 end(); // the service is stopping
             }
@@ -261,6 +289,7 @@ public final class IndexRenewal implements AutoCloseable {
         void end() {
             renewals.remove(account, this);
             passed.complete(true);
+            passEnd.get().complete(true);
         }
     }
 }

@@ -167,7 +167,7 @@ public final class RecentReader implements AutoCloseable {
         var texts = RecentTexts.read(new FeedReader(feed, account, attachments), missing);
         List<MailText> read = texts.all();
         RecentMail recent = before.next(added.upTo(), added.newest(), kept, read);
-        if (texts.isTooLong() || recent.chars() > SearchLimits.RECENT_CHARS) {
+        if (texts.needIndex() || recent.chars() > SearchLimits.RECENT_CHARS) {
             return Optional.empty();
         }
         index.setRecent(recent);

@@ -21,7 +21,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -72,6 +71,11 @@ public final class RenewalPass {
     /** The number of messages that were indexed again. */
     long renewed() {
         return renewed;
+    }
+
+    /** Whether a document could not be given to a worker. */
+    boolean lacksWorkers() {
+        return !canStartWorkers;
     }
 
     /** False if a message could not be read completely, and is still outdated. */
@@ -166,27 +170,27 @@ public final class RenewalPass {
 
     private void renew(List<EmailId> emails, AccountIndex index, RenewalBudget budget) {
         Set<EmailId> deleted = new HashSet<>(emails);
-        var entries = new Entries(index, run(index::skipped));
+
         contents.read(
                 emails,
-                entries::retries,
                 batch -> {
                     for (FeedReader.StoredMail mail : batch) {
                         deleted.remove(mail.email());
                         budget.count(mail.meta().map(it -> it.size().octets()).orElse(0L));
                     }
-                    replace(batch, entries);
+                    replace(batch, index);
                     return true;
                 });
         change(() -> index.delete(deleted));
     }
 
-    private void replace(List<FeedReader.StoredMail> batch, Entries entries) {
-        List<MailText> replaced = new ArrayList<>(run(() -> replaceHeld(batch, entries)));
-        var writer = new LongMail(indexes, entries.index, this::change);
+    private void replace(List<FeedReader.StoredMail> batch, AccountIndex index) {
+        List<MailText> replaced = new ArrayList<>(run(() -> replaceHeld(batch, index)));
+        var writer = new LongMail(indexes, index, this::change);
         for (FeedReader.StoredMail mail : batch) {
             if (mail.isLong()) {
-                writer.add(contents, mail, entries::isBetter).ifPresent(replaced::add);
+                writer.add(contents, mail, it -> run(() -> isBetter(it, index)))
+                        .ifPresent(replaced::add);
             }
         }
         renewed += replaced.size();
@@ -196,43 +200,34 @@ public final class RenewalPass {
                                 .noneMatch(it -> SkippedDocuments.isPassing(it.skipped()));
     }
 
-    private static List<MailText> replaceHeld(List<FeedReader.StoredMail> batch, Entries entries)
+    private static List<MailText> replaceHeld(List<FeedReader.StoredMail> batch, AccountIndex index)
             throws IOException {
-        List<MailText> better =
-                batch.stream()
-                        .filter(it -> !it.isLong())
-                        .map(FeedReader.StoredMail::text)
-                        .filter(entries::isBetter)
-                        .toList();
-        entries.index.add(better.stream().map(PreparedMail::of).toList());
+        List<MailText> better = new ArrayList<>();
+        for (FeedReader.StoredMail mail : batch) {
+            if (!mail.isLong()) {
+                MailText text = mail.text();
+                if (isBetter(text, index)) {
+                    better.add(text);
+                }
+            }
+        }
+        index.add(better.stream().map(PreparedMail::of).toList());
         return better;
     }
 
-    /** What the index has of the messages before they are read again. */
-    private record Entries(AccountIndex index, Map<EmailId, SkippedDocuments> skipped) {
-        int retries(EmailId email) {
-            SkippedDocuments before = skipped.getOrDefault(email, SkippedDocuments.NONE);
-            return before.reasons().stream().anyMatch(SkipReason::isCrash)
-                    ? Math.min(before.retries() + 1, SearchLimits.CRASH_RETRIES)
-                    : 0;
-        }
+    /**
+     * A message that cannot be read completely keeps its entry, which may have more text. But
+     * searches must not wait until a message is repaired that was cut, or whose documents wait for
+     * a worker.
+     */
+    private static boolean isBetter(MailText text, AccountIndex index) throws IOException {
+        return !SkippedDocuments.awaitWorker(text.skipped())
+                && (!FeedReader.isDamaged(text) || isAwaited(text.email(), index));
+    }
 
-        /**
-         * A message that cannot be read completely keeps its entry, which may have more text. But a
-         * crash has to be counted; and searches must not wait for a cut message until it is
-         * repaired, nor for workers that never ran.
-         */
-        boolean isBetter(MailText text) {
-            Set<SkipReason> now = new SkippedDocuments(text.skipped()).reasons();
-            Set<SkipReason> before =
-                    skipped.getOrDefault(text.email(), SkippedDocuments.NONE).reasons();
-            boolean isAwaited =
-                    index.review().mayMissText() && index.review().isCut(text.email().value());
-            if (now.contains(SkipReason.START)) {
-                return isAwaited && before.contains(SkipReason.START);
-            }
-            return isAwaited || !now.contains(SkipReason.DAMAGED);
-        }
+    private static boolean isAwaited(EmailId email, AccountIndex index) throws IOException {
+        return (index.review().mayMissText() && index.review().isCut(email.value()))
+                || index.readSearched(SkippedDocuments::awaitingWorker).contains(email);
     }
 
     private void change(LongMail.Step step) {

@@ -223,7 +223,7 @@ public final class SearchLimits {
     /** The processor time for reading a document: a hundred times what most take. */
     public static final Duration ATTACHMENT_TIME = Duration.ofSeconds(10);
 
-    /** The processor time after which no further document of a message is read. */
+    /** The processor time for a message's documents after which the rest counts as long. */
     public static final Duration ATTACHMENT_TIME_PER_MESSAGE = Duration.ofSeconds(20);
 
     /** The processor time for the documents of a message once they have proved long. */

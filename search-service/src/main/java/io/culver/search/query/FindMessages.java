@@ -12,6 +12,7 @@ import io.culver.search.index.LuceneThreads;
 import io.culver.search.index.OpenIndexes;
 import io.culver.search.index.Ranking;
 import io.culver.search.index.RecentMail;
+import io.culver.search.index.SkippedDocuments;
 import io.culver.search.ingest.LogFollower;
 import io.culver.search.ingest.RecentReader;
 import io.culver.search.limits.SearchLimits;
@@ -43,8 +44,8 @@ public final class FindMessages {
     /**
      * @param renewal has the outdated messages of an open index renewed, may wait for that, and
      *     says whether it is done
-     * @param mending waits until an open index has the text that an earlier version has cut, or an
-     *     attempt has failed
+     * @param mending waits until an open index has the text that an earlier version has cut or no
+     *     worker has read, or an attempt has failed
      */
     public FindMessages(
             OpenIndexes indexes,
@@ -182,8 +183,8 @@ public final class FindMessages {
 
     /**
      * Answers the first queries, as many as one turn allows. Absent if the index is missing,
-     * behind, being rebuilt or damaged, lacks the end of a text, or was not compared with the log
-     * since the start.
+     * behind, being rebuilt or damaged, lacks a document or the end of a text, or was not compared
+     * with the log since the start.
      */
     private Optional<Found> searchNow(
             AccountId account, List<TextQuery> queries, ModSeq minSeq, Cancellation caller)
@@ -203,6 +204,12 @@ public final class FindMessages {
                 return Optional.empty();
             }
             try {
+                if (needBodies(queries)
+                        && !lease.index()
+                                .readSearched(SkippedDocuments::awaitingWorker)
+                                .isEmpty()) {
+                    return Optional.empty();
+                }
                 List<Ranking> answers = new ArrayList<>();
                 long end = System.nanoTime() + SearchLimits.QUERY_TURN.toNanos();
                 for (TextQuery query : queries) {

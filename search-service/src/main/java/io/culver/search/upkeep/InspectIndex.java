@@ -79,7 +79,7 @@ public final class InspectIndex {
         }
         Map<SkipReason, Long> reasons = new EnumMap<>(SkipReason.class);
         long documents = 0;
-        for (SkippedDocuments skipped : index.skipped().values()) {
+        for (SkippedDocuments skipped : index.read(SkippedDocuments::in).values()) {
             documents += skipped.count();
             skipped.reasons().forEach(reason -> reasons.merge(reason, 1L, Long::sum));
         }

@@ -33,6 +33,9 @@ public final class FaultyWorker {
             }
             for (int length = in.readInt(); length > 0; length = in.readInt()) {
                 in.skipNBytes(length);
+                if (head.name().equals("die of content")) {
+                    Runtime.getRuntime().halt(1);
+                }
             }
             act(head.name(), out);
             documents++;
@@ -49,12 +52,17 @@ public final class FaultyWorker {
                 }
             }
             case "die" -> Runtime.getRuntime().halt(1);
+            case "die after a part" -> {
+                DocumentText.writePart("part", true, out);
+                Runtime.getRuntime().halt(1);
+            }
             case "die of age" -> {
                 if (documents > 0) {
                     Runtime.getRuntime().halt(1);
                 }
                 answer("young", out);
             }
+            case "die of content" -> answer("read", out);
             case "file names" -> answer(System.getProperty("sun.jnu.encoding"), out);
             case "compiler" -> answer(compiler(), out);
             case "slow if optimized" -> act(compiler().equals("4") ? "hang" : "compiler", out);

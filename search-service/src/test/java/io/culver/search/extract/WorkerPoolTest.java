@@ -19,10 +19,14 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -138,11 +142,36 @@ class WorkerPoolTest {
     }
 
     @Test
-    void retriesADocumentThatCrashedItsWorkerThreeTimes() {
-        for (int i = 0; i < 3; i++) {
-            assertEquals(DocumentText.skipped(SkipReason.CRASH), read("same key", "die"));
-        }
-        assertEquals(text("read"), read("same key", "read"));
+    void retriesADocumentThatCrashedItsWorkerThreeTimesAtOnce() {
+        List<String> events = new ArrayList<>();
+        var parts =
+                new DocumentText.Parts() {
+                    @Override
+                    public boolean take(String text, boolean isRunning) {
+                        return events.add(text);
+                    }
+
+                    @Override
+                    public void restart() {
+                        events.add("again");
+                    }
+                };
+        assertEquals(
+                DocumentText.skipped(SkipReason.CRASH),
+                workers.readLong("die after a part", new byte[0], parts));
+        assertEquals("part again part again part again part", String.join(" ", events));
+    }
+
+    @Test
+    void returnsTheTextOfTheThirdRetry() {
+        var attempts = new AtomicInteger();
+        Supplier<InputStream> octets =
+                () -> new ByteArrayInputStream(new byte[attempts.incrementAndGet() <= 3 ? 1 : 0]);
+        assertEquals(text("read"), workers.read("die of content", octets));
+    }
+
+    @Test
+    void skipsADocumentThatMadeItsWorkerFail() {
         assertEquals(DocumentText.skipped(SkipReason.CRASH), read("same key", "die"));
         assertEquals(DocumentText.skipped(SkipReason.CRASH), read("same key", "would be read"));
         assertEquals(text("read"), read("other key", "read"));

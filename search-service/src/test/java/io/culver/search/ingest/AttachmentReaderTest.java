@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.culver.mime.text.HeldTexts;
+import io.culver.mime.text.TextSink;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailException;
@@ -22,6 +25,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -158,9 +162,7 @@ class AttachmentReaderTest {
         var pieces =
                 new PieceCutter(
                         it -> chars.addAndGet(it.texts().getFirst().length() - it.repeated()));
-        SkippedDocuments skipped =
-                new AttachmentReader(feed, ANNE, endless, new AttachmentMetrics(meters))
-                        .stream(FIRST, MemoryFeed.meta(mail.octets()), held, pieces);
+        SkippedDocuments skipped = stream(mail, held, endless, pieces);
         assertEquals(SearchLimits.ATTACHMENT_CHARS_PER_MESSAGE, chars.get());
         assertEquals(new SkippedDocuments(4, Set.of(SkipReason.MESSAGE)), skipped);
     }
@@ -168,7 +170,7 @@ class AttachmentReaderTest {
     @Test
     void limitsTheProcessorTimeOfAMessage() {
         var mail = new MailWithAttachments("s", "t");
-        for (int i = 0; i < 4; i++) {
+        for (int i = 0; i < 16; i++) {
             mail.attach("application/pdf", i + ".pdf", new byte[] {1});
         }
         DocumentReader slow =
@@ -176,8 +178,46 @@ class AttachmentReaderTest {
                     document.used().accept(SearchLimits.ATTACHMENT_TIME);
                     return text(document.head().name());
                 };
-        assertEquals(List.of("0.pdf", "1.pdf"), read(mail.octets(), slow).texts());
+        var held = read(mail.octets(), slow);
+        assertEquals(List.of("0.pdf", "1.pdf"), held.texts());
+
+        var all = new HeldTexts(Long.MAX_VALUE);
+        stream(mail, held, slow, all);
+        assertEquals("13.pdf", all.texts().getLast(), "two more minutes");
         assertEquals(2, skipped(SkipReason.MESSAGE));
+    }
+
+    @Test
+    void aLongDocumentThatIsSentAgainIsAnotherTextAndCountsOnce() {
+        var mail = new MailWithAttachments("s", "t").attach("application/zip", "a", new byte[1]);
+        String most = "x".repeat(SearchLimits.ATTACHMENT_CHARS);
+        DocumentReader crashing =
+                document -> {
+                    if (!document.head().isLong()) {
+                        return new DocumentText(most, Optional.of(SkipReason.EXPANSION));
+                    }
+                    for (int attempt = 0; attempt < 2; attempt++) {
+                        document.parts().restart();
+                        for (int i = 0; i < 40; i++) {
+                            assertTrue(document.parts().take(most, false));
+                        }
+                        assertTrue(document.parts().take("row", true));
+                    }
+                    return text("");
+                };
+        var all = new HeldTexts(Long.MAX_VALUE);
+        stream(mail, read(mail.octets(), crashing), crashing, all);
+        assertEquals(2, Collections.frequency(all.texts(), "row"));
+    }
+
+    @CanIgnoreReturnValue
+    private SkippedDocuments stream(
+            MailWithAttachments mail,
+            AttachmentReader.Texts held,
+            DocumentReader reader,
+            TextSink sink) {
+        return new AttachmentReader(feed, ANNE, reader, new AttachmentMetrics(meters))
+                .stream(FIRST, MemoryFeed.meta(mail.octets()), held, sink);
     }
 
     @Test
@@ -224,7 +264,7 @@ class AttachmentReaderTest {
         feed.append(ANNE, mail);
         MessageMeta meta = MemoryFeed.meta(mail);
         return new AttachmentReader(feed, ANNE, reader, new AttachmentMetrics(meters))
-                .read(FIRST, meta, 0);
+                .read(FIRST, meta);
     }
 
     /** The expected result: these texts and one skipped document. */

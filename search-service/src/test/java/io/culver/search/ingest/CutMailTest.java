@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.lucene.store.FSDirectory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,8 +47,7 @@ class CutMailTest {
     private final MemoryFeed feed = new MemoryFeed();
     private final ManualTimer timer = new ManualTimer();
     private final List<MailText> unindexed = new ArrayList<>();
-    private final AtomicInteger attempts = new AtomicInteger();
-    private volatile int crashes;
+    private volatile Optional<SkipReason> failure = Optional.empty();
     private long lastId;
     private ModSeq seq = ModSeq.ZERO;
     private RenewingNode node;
@@ -149,37 +147,26 @@ class CutMailTest {
     }
 
     @Test
-    void noSearchMissesADocumentForOneCrash() {
-        crashes = 1;
+    void aCopyIsNotSearchedInPlaceWhileADocumentWaitsForAWorker() throws IOException {
+        append("\r\nharbour", "harbour");
+        indexAs07();
+        appendDocument("short", "", new SkippedDocuments(1, Set.of(SkipReason.START)));
+        failure = Optional.of(SkipReason.START);
+        assertEquals(Optional.empty(), completeCopy());
+
+        indexAs07();
+        assertEquals(Optional.empty(), completeCopy());
+    }
+
+    @Test
+    void aDocumentThatCrashedEachWorkerIsLeftOutForGood() {
+        failure = Optional.of(SkipReason.CRASH);
         appendDocument("short", "", SkippedDocuments.NONE);
-        assertEquals(List.of(1L), body("invoice"));
-    }
+        append("\r\ninvoice", "");
+        assertEquals(List.of(2L), body("invoice"));
 
-    @Test
-    void theThirdRetryFollowsARestart() {
-        crashThriceAndRestart(3);
-        eventually(() -> body("invoice").equals(List.of(1L)));
-    }
-
-    @Test
-    void thereIsNoFourthRetry() {
-        crashThriceAndRestart(Integer.MAX_VALUE);
-        node.follower.start(ANNE).join();
-        assertTrue(node.renewal.start(ANNE).join());
         restart();
         assertFalse(node.indexes.isOutdatedOnDisk(ANNE, Instant.MIN));
-        assertEquals(1 + 3, attempts.get());
-    }
-
-    private void crashThriceAndRestart(int all) {
-        crashes = all;
-        appendDocument("short", "", SkippedDocuments.NONE);
-        append("\r\nharbour", "");
-        assertEquals(List.of(2L), body("harbour"));
-        eventually(() -> !timer.due.isEmpty());
-        assertEquals(3, attempts.get());
-        restart();
-        node.follower.start(ANNE).join();
     }
 
     private Optional<ModSeq> completeCopy() throws IOException {
@@ -221,8 +208,8 @@ class CutMailTest {
     }
 
     private DocumentText read(Document document) {
-        if (attempts.incrementAndGet() <= crashes) {
-            return DocumentText.skipped(SkipReason.CRASH);
+        if (failure.isPresent()) {
+            return DocumentText.skipped(failure.get());
         } else if (!document.head().name().equals("long")) {
             return new DocumentText("invoice", Optional.empty());
         } else if (!document.head().isLong()) {

@@ -3,12 +3,15 @@ package io.culver.search.ingest;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mime.text.MailText;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
 import io.culver.search.MailWithAttachments;
@@ -104,7 +107,7 @@ class IndexRenewalTest {
                         recent,
                         follower,
                         renewal::awaitBriefly,
-                        renewal::awaitCutMail);
+                        renewal::awaitText);
     }
 
     private void stop() {
@@ -156,7 +159,7 @@ class IndexRenewalTest {
         feed.setStuckAfter(0);
         messages =
                 new FindMessages(
-                        indexes, threads, recent, follower, (_, _) -> true, renewal::awaitCutMail);
+                        indexes, threads, recent, follower, (_, _) -> true, renewal::awaitText);
         follower.start(ANNE).join();
         eventually(feed::isStuck);
 
@@ -176,7 +179,7 @@ class IndexRenewalTest {
         feed.setStuckAfter(html.length()); // after the message that searches wait for
         messages =
                 new FindMessages(
-                        indexes, threads, recent, follower, (_, _) -> true, renewal::awaitCutMail);
+                        indexes, threads, recent, follower, (_, _) -> true, renewal::awaitText);
         follower.start(ANNE).join();
         eventually(feed::isStuck);
         assertEquals(
@@ -247,13 +250,40 @@ class IndexRenewalTest {
         appendDocuments(3);
         follower.start(ANNE).join();
         eventually(() -> !timer.due.isEmpty());
-        assertEquals(List.of(), body("invoice"));
+        assertEquals(List.of(1L, 2L, 3L), find(new SearchCriteria.Header("Subject", "a")));
         assertEquals(3 + 1, failedStarts.get(), "one for each message, and one for each pass");
+        assertBodiesAreUnavailable();
 
         canStartWorkers = true;
         timer.due.remove().run();
+        eventually(() -> renewed.get() == 3);
+        assertEquals(List.of(1L, 2L, 3L), body("invoice"));
+    }
 
-        eventually(() -> body("invoice").equals(List.of(1L, 2L, 3L)));
+    @Test
+    void aSearchTriesTheWorkersWithoutWaitingForTheNextRetry() {
+        canStartWorkers = false;
+        appendDocuments(1);
+        assertBodiesAreUnavailable();
+
+        canStartWorkers = true;
+        assertEquals(List.of(1L), body("invoice"));
+    }
+
+    @Test
+    void searchesDoNotWaitForTheDocumentOfADamagedMessage() {
+        seq = feed.append(ANNE, GREEK);
+        canStartWorkers = false;
+        appendDocuments(1);
+        assertBodiesAreUnavailable();
+
+        feed.setDamaged(Set.of(), Set.of(2L));
+        assertEquals(List.of(1L), body("harbour"));
+    }
+
+    private void assertBodiesAreUnavailable() {
+        MailException refusal = assertThrows(MailException.class, () -> body("invoice"));
+        assertEquals(MailError.UNAVAILABLE, refusal.error());
     }
 
     @Test
@@ -262,14 +292,14 @@ class IndexRenewalTest {
         assertEquals(List.of(1L), body("αβ"));
         canStartWorkers = false;
         appendDocuments(1);
-        assertEquals(List.of(), body("invoice"));
+        assertBodiesAreUnavailable();
         eventually(() -> !timer.due.isEmpty());
         stop();
 
         canStartWorkers = true;
         start();
 
-        eventually(() -> body("invoice").equals(List.of(2L)));
+        assertEquals(List.of(2L), body("invoice"));
     }
 
     @Test

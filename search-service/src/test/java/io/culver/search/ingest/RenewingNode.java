@@ -57,7 +57,7 @@ public final class RenewingNode implements AutoCloseable {
         recent = new RecentReader(feed, indexes, follower, documents, metrics);
         messages =
                 new FindMessages(
-                        indexes, threads, recent, follower, (_, _) -> true, renewal::awaitCutMail);
+                        indexes, threads, recent, follower, (_, _) -> true, renewal::awaitText);
     }
 
     public OpenIndexes indexes() {

@@ -62,6 +62,9 @@ public record DocumentText(String text, Optional<SkipReason> skipped) {
          * @param isRunning whether the part continues the running text, or is a text of its own
          */
         boolean take(String text, boolean isRunning);
+
+        /** Called when the worker has failed, and another one sends the text from its beginning. */
+        default void restart() {}
     }
 
     /** What a worker sends: a part, or the response. */
