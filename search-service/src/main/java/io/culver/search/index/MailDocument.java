@@ -47,6 +47,9 @@ final class MailDocument {
     static Document ofPiece(EmailId email, List<String> folded) {
         Document document = of(email);
         addBody(folded, new TermList(), new TermList(), document);
+        for (String name : IndexFields.WORD_HEADERS) {
+            addWords(name, new TermList(), document);
+        }
         return document;
     }
 
@@ -64,15 +67,16 @@ final class MailDocument {
                             IndexFields.LONG_HEADER, builder.longHeader.toBytesRef()));
         }
         List<Piece> pieces = builder.addBody(mail.body());
-        builder.headerWords.forEach((name, words) ->
-                builder.document.add(
-                        words.field(
-                                IndexFields.headerWords(name).orElseThrow(), TermList.COUNTED)));
+        builder.headerWords.forEach((name, words) -> addWords(name, words, builder.document));
         if (mail.skipped() != 0) {
             builder.document.add(new NumericDocValuesField(IndexFields.SKIPPED, mail.skipped()));
         }
         return new PreparedMail(
                 mail.email(), builder.document, pieces, SkippedDocuments.isPassing(mail.skipped()));
+    }
+
+    private static void addWords(String name, TermList words, Document document) {
+        document.add(words.field(IndexFields.headerWords(name).orElseThrow(), TermList.COUNTED));
     }
 
     private void addField(MailText.Field field) {
@@ -116,6 +120,7 @@ final class MailDocument {
             body.forEach(document::add);
             return List.of();
         }
+        addBody(List.of(), new TermList(), new TermList(), document);
         List<Piece> pieces = new ArrayList<>();
         var cutter = new PieceCutter(pieces::add);
         folded.forEach(cutter::addFolded);

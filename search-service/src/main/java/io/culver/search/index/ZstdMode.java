@@ -1,6 +1,7 @@
 package io.culver.search.index;
 
 import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
 import java.io.IOException;
@@ -30,6 +31,9 @@ final class ZstdMode extends CompressionMode {
      */
     private static final Queue<ZstdDecompressCtx> IDLE = new ConcurrentLinkedQueue<>();
 
+    /** The same for compressing, with their buffers. Lucene's chunks have up to 64 KiB. */
+    private static final Queue<Compression> IDLE_COMPRESSIONS = new ConcurrentLinkedQueue<>();
+
     @Override
     public Compressor newCompressor() {
         return new Coder();
@@ -43,15 +47,33 @@ final class ZstdMode extends CompressionMode {
     private static final class Coder extends Compressor {
         @Override
         public void compress(ByteBuffersDataInput in, DataOutput out) throws IOException {
-            byte[] plain = new byte[Math.toIntExact(in.length())];
-            in.readBytes(plain, 0, plain.length);
-            byte[] coded = Zstd.compress(plain, LEVEL);
-            out.writeVInt(coded.length);
-            out.writeBytes(coded, coded.length);
+            Compression idle = IDLE_COMPRESSIONS.poll();
+            Compression compression = idle == null ? new Compression() : idle;
+            try {
+                compression.compress(in, out);
+            } finally {
+                IDLE_COMPRESSIONS.add(compression);
+            }
         }
 
         @Override
         public void close() {}
+    }
+
+    private static final class Compression {
+        private final ZstdCompressCtx zstd = new ZstdCompressCtx().setLevel(LEVEL);
+        private byte[] plain = BytesRef.EMPTY_BYTES;
+        private byte[] coded = BytesRef.EMPTY_BYTES;
+
+        void compress(ByteBuffersDataInput in, DataOutput out) throws IOException {
+            int length = Math.toIntExact(in.length());
+            plain = ArrayUtil.growNoCopy(plain, length);
+            coded = ArrayUtil.growNoCopy(coded, Math.toIntExact(Zstd.compressBound(length)));
+            in.readBytes(plain, 0, length);
+            int codedLength = zstd.compressByteArray(coded, 0, coded.length, plain, 0, length);
+            out.writeVInt(codedLength);
+            out.writeBytes(coded, codedLength);
+        }
     }
 
     /** Reuses its buffer; Lucene clones the decompressor for each thread. */

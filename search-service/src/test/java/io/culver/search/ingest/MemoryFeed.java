@@ -268,7 +268,10 @@ public final class MemoryFeed implements AccountFeed {
     static MessageMeta meta(byte[] message) {
         var reader = new MessageReader();
         reader.accept(message, 0, message.length);
-        ParsedMessage read = reader.finish();
+        return meta(reader.finish());
+    }
+
+    static MessageMeta meta(ParsedMessage read) {
         return new MessageMeta(
                 new BlobId(new UUID(0, 0)),
                 read.size(),

@@ -34,8 +34,16 @@ public final class RenewingNode implements AutoCloseable {
             AccountFeed feed,
             DocumentReader documents,
             ScheduledExecutorService timer) {
+        this(IndexSettings.of(directory), feed, documents, timer);
+    }
+
+    RenewingNode(
+            IndexSettings settings,
+            AccountFeed feed,
+            DocumentReader documents,
+            ScheduledExecutorService timer) {
         var metrics = new AttachmentMetrics(new SimpleMeterRegistry());
-        indexes = new OpenIndexes(IndexSettings.of(directory), Clock.systemUTC());
+        indexes = new OpenIndexes(settings, Clock.systemUTC());
         renewal =
                 new IndexRenewal(
                         indexes,

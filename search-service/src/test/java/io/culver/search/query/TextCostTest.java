@@ -10,7 +10,6 @@ import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.SearchCriteria;
 import io.culver.search.ingest.Extraction;
-import io.culver.search.limits.SearchLimits;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -27,16 +26,22 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a text of 2 MB costs, whatever its letters are: all allocations, including garbage. */
+/**
+ * What a text of 2 MB costs, whatever its letters are: all allocations, including garbage. {@code
+ * LongTextHeapTest} bounds what is live.
+ */
 @Tag("slow")
 class TextCostTest {
     private static final int OCTETS = 2_000_000;
 
-    /** For each million characters that are searched. Most of it is garbage at once. */
+    /** Besides the terms. Most of it is garbage at once. */
     private static final long ALLOCATED_MAX = DataSize.ofMebibytes(96).octets();
 
-    /** The most that Lucene allocates for a different term. It holds at most one buffer of them. */
-    private static final long ALLOCATED_PER_TERM = 1 << 10;
+    /**
+     * What Lucene allocates for each different term: 24 octets in arrays that grow by an eighth,
+     * and so 9 times that; about 100 in its hash table and pools; and about 200 to write the term.
+     */
+    private static final long ALLOCATED_PER_TERM = 512;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final SearchCriteria.OfText WANTED = new SearchCriteria.Text("old harbour");
@@ -85,11 +90,8 @@ class TextCostTest {
             assertEquals(List.of(2L), account.find(WANTED));
 
             long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
-            long beyondOneDocument =
-                    Math.max(0, account.terms() - SearchLimits.MESSAGE_DIFFERENT_TERMS);
-            long allowed = Math.ceilDiv(text.chars(), SearchLimits.HELD_CHARS) * ALLOCATED_MAX;
             assertTrue(
-                    allocated < allowed + beyondOneDocument * ALLOCATED_PER_TERM,
+                    allocated < ALLOCATED_MAX + account.terms() * ALLOCATED_PER_TERM,
                     allocated + " octets, " + account.terms() + " terms");
             assertTrue(FoldedMail.of(text).contains(WANTED));
             assertEquals(List.of(), account.find(new SearchCriteria.Body("new harbour")));
