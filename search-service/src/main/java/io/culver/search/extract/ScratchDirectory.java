@@ -2,6 +2,7 @@ package io.culver.search.extract;
 
 import io.culver.file.PrivateFiles;
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,18 @@ record ScratchDirectory(Path path) implements Closeable {
     static ScratchDirectory create(Path root) throws IOException {
         PrivateFiles.createDirectories(root);
         return new ScratchDirectory(Files.createTempDirectory(root.toAbsolutePath(), "worker-"));
+    }
+
+    /** The size of its files, which may come and go meanwhile. */
+    long octets() {
+        return octets(path.toFile());
+    }
+
+    private static long octets(File file) {
+        File[] inside = file.listFiles();
+        return inside == null
+                ? file.length()
+                : Stream.of(inside).mapToLong(ScratchDirectory::octets).sum();
     }
 
     /** Deletes the directory and its files. */

@@ -23,15 +23,15 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A process that reads one document after another. It is killed if it takes too long or its
- * response is malformed. Its processor time counts, so that a busy machine makes no document fail.
- * Used by one thread at a time; any thread may kill it.
+ * A process that reads one document after another. It is killed if it takes too long, writes too
+ * much, or its response is malformed. Its processor time counts, so that a busy machine makes no
+ * document fail. Used by one thread at a time; any thread may kill it.
  */
 final class Worker implements Closeable {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
 
-    /** How often the processor time is checked before it can be used up. */
-    private static final int CHECKS = 8;
+    /** Between checks of processor time and files. A bomb unpacks to about 100 MB meanwhile. */
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
 
     private final ScratchDirectory directory;
     private final Process process;
@@ -39,7 +39,10 @@ final class Worker implements Closeable {
     private final DataOutputStream out;
     private final DataInputStream in;
     private final ScheduledExecutorService timer;
-    private volatile boolean isTimedOut;
+
+    /** The limit for which it was killed. */
+    private volatile Optional<SkipReason> exceeded = Optional.empty();
+
     private volatile boolean isKilled;
 
     /** The processor time of the process when it was last checked. */
@@ -105,10 +108,10 @@ final class Worker implements Closeable {
         documents++;
         Duration before = processorTime();
         Duration end = before.plus(document.time());
-        long interval = document.time().dividedBy(CHECKS).toNanos();
+        long interval = CHECK_INTERVAL.toNanos();
         ScheduledFuture<?> checks =
                 timer.scheduleWithFixedDelay(
-                        () -> endAt(end), interval, interval, TimeUnit.NANOSECONDS);
+                        () -> checkLimits(end), interval, interval, TimeUnit.NANOSECONDS);
         try {
             return exchange(document);
         } finally {
@@ -179,7 +182,8 @@ final class Worker implements Closeable {
 
     private <T> T inTime(Duration time, Step<T> step) throws IOException {
         ScheduledFuture<?> end =
-                timer.schedule(this::timeOut, time.toNanos(), TimeUnit.NANOSECONDS);
+                timer.schedule(
+                        () -> killFor(SkipReason.TIME), time.toNanos(), TimeUnit.NANOSECONDS);
         try {
             return step.run();
         } finally {
@@ -187,9 +191,11 @@ final class Worker implements Closeable {
         }
     }
 
-    private void endAt(Duration end) {
+    private void checkLimits(Duration end) {
         if (processorTime().compareTo(end) >= 0) {
-            timeOut();
+            killFor(SkipReason.TIME);
+        } else if (directory.octets() > SearchLimits.WORKER_DISK.octets()) {
+            killFor(SkipReason.EXPANSION);
         }
     }
 
@@ -199,14 +205,14 @@ final class Worker implements Closeable {
         return processorTime;
     }
 
-    private void timeOut() {
-        isTimedOut = true;
+    private void killFor(SkipReason limit) {
+        exceeded = Optional.of(limit);
         kill();
     }
 
     private DocumentText failed(SkipReason otherwise) {
-        if (isTimedOut) {
-            return DocumentText.skipped(SkipReason.TIME);
+        if (exceeded.isPresent()) {
+            return DocumentText.skipped(exceeded.get());
         }
         Optional<WorkerExit> exit = exit();
         kill();

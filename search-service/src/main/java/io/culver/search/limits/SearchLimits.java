@@ -245,6 +245,9 @@ public final class SearchLimits {
     public static final DataSize WORKER_HEAP =
             DataSize.ofMebibytes(HeapShare.OF_THIS_PROCESS.heap().octets() < 200L << 20 ? 96 : 256);
 
+    /** The files of a worker: twice what may be unpacked, as libraries make copies. */
+    public static final DataSize WORKER_DISK = new DataSize(2 * EMBEDDED_OCTETS.octets());
+
     /** The time in which a worker has to start, on a busy machine. */
     public static final Duration WORKER_START = Duration.ofMinutes(1);
 

@@ -87,7 +87,7 @@ final class DocumentParser {
      */
     DocumentParser(int charsMax) {
         this.charsMax = charsMax;
-        // A table can compress as well as a bomb, which the limits of time and heap stop.
+        // A table can compress as well as a bomb, which the limits of time, heap and disk stop.
         ZipSecureFile.setMinInflateRatio(0);
     }
 
