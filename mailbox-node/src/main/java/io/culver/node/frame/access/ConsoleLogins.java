@@ -10,6 +10,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.model.login.Identity;
+import io.culver.model.time.ClockHistory;
 import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Table;
 import io.culver.node.frame.api.TextForms;
@@ -34,6 +35,8 @@ public final class ConsoleLogins {
      * @param spared the end of all sessions that this login has caused itself
      * @param maker of the link by which they came, as the key of a caller; never set before 0.5
      * @param basis of a login by a password; never set before 0.6
+     * @param misdated ends of sessions from before the login, which a wrong clock has dated after
+     *     it
      */
     public record Login(
             String tokenHash,
@@ -44,13 +47,25 @@ public final class ConsoleLogins {
             Optional<Way> way,
             Optional<Instant> spared,
             Optional<String> maker,
-            Optional<LoginBasis> basis) {
+            Optional<LoginBasis> basis,
+            List<Instant> misdated) {
         private Login with(String hash, Instant use, Optional<Instant> end) {
-            return new Login(hash, caller, credential, began, use, way, end, maker, basis);
+            return new Login(
+                    hash, caller, credential, began, use, way, end, maker, basis, misdated);
         }
 
         private Login on(Optional<LoginBasis> other) {
-            return new Login(tokenHash, caller, credential, began, used, way, spared, maker, other);
+            return new Login(
+                    tokenHash,
+                    caller,
+                    credential,
+                    began,
+                    used,
+                    way,
+                    spared,
+                    maker,
+                    other,
+                    misdated);
         }
     }
 
@@ -127,8 +142,18 @@ public final class ConsoleLogins {
                         way,
                         Optional.empty(),
                         maker,
-                        basis));
+                        basis,
+                        caller.account().map(this::misdatedEnds).orElse(List.of())));
         return token.text();
+    }
+
+    /** They would otherwise end all new logins until their dates. */
+    private List<Instant> misdatedEnds(AccountId account) {
+        Instant soon = clock.instant().plus(ClockHistory.TOLERANCE);
+        return grants.sessionEnds(Set.of(account)).stream()
+                .map(SessionEnd::time)
+                .filter(soon::isBefore)
+                .toList();
     }
 
     Secret beginByLink(AccountId account, Caller user, LoginLinks.Link link) {
@@ -176,6 +201,7 @@ public final class ConsoleLogins {
         }
         return grants.sessionEnds(Set.of(account)).stream()
                 .filter(it -> !it.time().isBefore(login.began()))
+                .filter(it -> !login.misdated().contains(it.time()))
                 .filter(it -> login.spared().map(it.time()::isAfter).orElse(true))
                 .anyMatch(it ->
                         it.credential().equals(SessionEnd.ALL)
@@ -237,7 +263,8 @@ public final class ConsoleLogins {
     private boolean isOver(Login login) {
         Instant now = clock.instant();
         return now.isAfter(login.used().plus(AccessLimits.IDLE))
-                || now.isAfter(login.began().plus(AccessLimits.LOGIN_AGE));
+                || now.isAfter(login.began().plus(AccessLimits.LOGIN_AGE))
+                || login.used().isAfter(now.plus(AccessLimits.IDLE)); // the clock was ahead
     }
 
     private Table<Login> of(String holder) {

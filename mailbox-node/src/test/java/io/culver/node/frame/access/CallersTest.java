@@ -15,6 +15,7 @@ import io.culver.accounts.source.Leavers;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
+import io.culver.accounts.store.SessionEnd;
 import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -118,6 +119,31 @@ class CallersTest {
         }
         clock.advance(Duration.ofSeconds(1));
         assertTrue(refusal(busy).contains("ended"));
+    }
+
+    @Test
+    void aClockThatWasAheadNeitherLocksOutNorProlongsALogin() {
+        Duration year = Duration.ofDays(365);
+        Secret earlier = logIn();
+        clock.advance(year);
+        endSessions();
+        clock.advance(Duration.ofMinutes(1).minus(year));
+
+        Secret later = logIn();
+
+        assertTrue(refusal(earlier).contains("ended"));
+        assertTrue(caller(later).owns(ADA.account()));
+        endSessions();
+        assertTrue(refusal(later).contains("ended"));
+
+        clock.advance(year.multipliedBy(2));
+        Secret ahead = logIn();
+        clock.advance(year.multipliedBy(-2));
+        assertTrue(refusal(ahead).contains("ended"));
+    }
+
+    private void endSessions() {
+        store.grants().add(new SessionEnd(ADA.account(), SessionEnd.ALL, clock.instant()));
     }
 
     @Test
