@@ -13,12 +13,15 @@ import io.culver.node.admin.account.ResyncAccount;
 import io.culver.node.admin.recipient.ListWaiting;
 import io.culver.node.admin.recipient.StartWaiting;
 import io.culver.node.admin.recipient.StopWaiting;
+import io.culver.testkit.WrongClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mail for unknown addresses waits while accounts may be missing. */
 class WaitingMailTest extends TaskFixture {
@@ -94,6 +97,32 @@ class WaitingMailTest extends TaskFixture {
         clock.advance(Duration.ofMinutes(1));
         assertFalse(waits(node, BOB));
         assertEquals(0, gauge("restore"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {365, 8, -365})
+    void aJumpOfTheClockNeitherShortensNorProlongsTheWeek(int days) throws IOException {
+        var machine = new WrongClock(clock);
+        stop(node);
+        node = new TaskNode(store, machine.ofNewProcess(), folder.resolve("wrong"));
+        nodes.add(node);
+        node.user(ADA);
+        node.service.heartbeat().renew();
+        node.run(OPERATOR, new StartWaiting());
+
+        machine.setAhead(Duration.ofDays(days));
+        runDays(6);
+        assertTrue(waits(node, BOB));
+
+        runDays(2);
+        assertFalse(waits(node, BOB));
+    }
+
+    private void runDays(int days) {
+        for (int i = 0; i < days; i++) {
+            clock.advance(Duration.ofDays(1));
+            node.service.heartbeat().renew();
+        }
     }
 
     @Test
