@@ -7,6 +7,7 @@ import io.culver.perf.server.CulverBuild;
 import io.culver.perf.server.SiteProcess;
 import io.culver.perf.server.StoreSetting;
 import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.cassandra.CommitLogSync;
 import io.culver.testkit.cassandra.NodeSetting;
 import io.culver.testkit.imap.ImapClient;
@@ -21,19 +22,33 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * {@code perf/outage}: what deliveries cost on Cassandra after a restart, and after a gap in the
- * store's heartbeat.
+ * {@code perf/outage}: what the work of a busy hour costs on Cassandra after a restart, and after a
+ * gap in the store's heartbeat. It does that work without pauses.
  */
 public final class OutageProgram {
     private static final byte[] MESSAGE =
             "Subject: harbour\r\n\r\nThe ferry leaves at nine.\r\n"
                     .getBytes(StandardCharsets.US_ASCII);
 
+    /** To one account in the busiest hour that {@code docs/reference/capacity.md} assumes. */
+    private static final int DELIVERIES = 5;
+
+    private static final List<String> SESSION =
+            List.of(
+                    "SELECT INBOX",
+                    "FETCH * BODY[]",
+                    "STORE * +FLAGS (\\Flagged)",
+                    "STORE * +FLAGS (\\Answered)");
+
+    private record Cost(CqlTraffic traffic, Duration culver, Duration cassandra) {}
+
+    private final CassandraProcess cassandra;
     private final SiteProcess site;
     private final CqlProxy proxy;
     private final List<String> accounts;
 
-    private OutageProgram(SiteProcess site, CqlProxy proxy, int count) {
+    private OutageProgram(CassandraProcess cassandra, SiteProcess site, CqlProxy proxy, int count) {
+        this.cassandra = cassandra;
         this.site = site;
         this.proxy = proxy;
         accounts = IntStream.range(0, count).mapToObj(it -> "user" + it).toList();
@@ -54,8 +69,9 @@ public final class OutageProgram {
 
     static String measure(CulverBuild build, Path directory, int accounts, int messages)
             throws IOException, InterruptedException {
-        try (CassandraNode cassandra =
-                        CassandraNode.start(NodeSetting.ofLongLife(CommitLogSync.BATCH));
+        try (CassandraProcess cassandra =
+                        CassandraNode.ring(1, _ -> NodeSetting.ofLongLife(CommitLogSync.BATCH))
+                                .getFirst();
                 CqlProxy proxy = CqlProxy.before(cassandra.contactPoint());
                 var site =
                         new SiteProcess(
@@ -64,7 +80,7 @@ public final class OutageProgram {
                                 new StoreSetting.Cassandra(
                                         proxy.address(), cassandra.datacenter(), "outage"),
                                 Map.of("culver.mailbox.swept-accounts-per-second", 0))) {
-            var program = new OutageProgram(site, proxy, accounts);
+            var program = new OutageProgram(cassandra, site, proxy, accounts);
             program.fill(messages);
             return program.after("a restart", Duration.ZERO)
                     + program.after("an outage", HeartbeatLimits.GAP);
@@ -74,7 +90,7 @@ public final class OutageProgram {
     /** Doubles INBOX until it has so many messages. The last delivery stores the outline. */
     private void fill(int messages) throws IOException, InterruptedException {
         site.addAccounts(accounts);
-        var _ = deliverToAll();
+        deliverToAll();
         for (String account : accounts) {
             try (ImapClient client = site.logIn(account)) {
                 client.command("SELECT INBOX").orThrow();
@@ -85,20 +101,27 @@ public final class OutageProgram {
         }
         site.kill();
         site.start();
-        var _ = deliverToAll();
+        deliverToAll();
     }
 
     private String after(String what, Duration stop) throws IOException, InterruptedException {
         site.kill();
         Thread.sleep(stop);
         site.start();
-        String first = deliverToAll();
-        String later = deliverToAll();
+        Cost begin = costSoFar();
+        deliverToAll();
+        Cost first = costSoFar();
+        useAll();
+        for (int i = 1; i < DELIVERIES; i++) {
+            deliverToAll();
+            useAll();
+        }
+        Cost hour = costSoFar();
         if (hasSkipped() != stop.isPositive()) {
             throw new IllegalStateException("the UIDs are not those after " + what);
         }
-        return "- after %s, an account's first delivery: %s\n- its second: %s\n"
-                .formatted(what, first, later);
+        return "- after %s, an account's first delivery: %s\n- its whole hour: %s\n"
+                .formatted(what, perAccount(begin, first), perAccount(begin, hour));
     }
 
     private boolean hasSkipped() throws IOException {
@@ -108,10 +131,7 @@ public final class OutageProgram {
         }
     }
 
-    private String deliverToAll() throws IOException {
-        CqlTraffic before = proxy.traffic();
-        Duration processor = site.processorTime();
-        long begin = System.nanoTime();
+    private void deliverToAll() throws IOException {
         try (var client = new LmtpClient(site.lmtp())) {
             client.greet();
             for (String account : accounts) {
@@ -121,14 +141,30 @@ public final class OutageProgram {
                 }
             }
         }
+    }
+
+    /** Each user reads the new message, and changes three of its flags. */
+    private void useAll() throws IOException {
+        for (String account : accounts) {
+            try (ImapClient client = site.logIn(account)) {
+                SESSION.forEach(it -> client.command(it).orThrow());
+            }
+        }
+    }
+
+    private Cost costSoFar() {
+        return new Cost(proxy.traffic(), site.processorTime(), cassandra.processorTime());
+    }
+
+    private String perAccount(Cost before, Cost after) {
         double count = accounts.size();
-        CqlTraffic traffic = proxy.traffic().since(before);
+        CqlTraffic traffic = after.traffic.since(before.traffic);
         return String.format(
                 Locale.ROOT,
-                "%.1f statements, %.0f ms, %.0f ms of Culver's processor time (in all: %s)",
+                "%.1f statements; processor time: Culver %.0f ms, Cassandra %.0f ms (in all: %s)",
                 (traffic.total().statements() - traffic.ofNodes().statements()) / count,
-                (System.nanoTime() - begin) / 1e6 / count,
-                site.processorTime().minus(processor).toMillis() / count,
+                after.culver.minus(before.culver).toMillis() / count,
+                after.cassandra.minus(before.cassandra).toMillis() / count,
                 traffic.text());
     }
 }
