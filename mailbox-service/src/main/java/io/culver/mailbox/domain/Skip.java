@@ -95,6 +95,17 @@ public record Skip(AccountState state, long gap, long seconds) {
         return gap * 1000 * LifeLimits.NUMBERS_PER_MILLISECOND;
     }
 
+    /**
+     * Whether a number above the account's can be from a lost time whose clock was ahead. Clients
+     * also send numbers just above the highest, and the largest possible one.
+     */
+    public static boolean mayBeOfLaterSkip(AccountState state, ModSeq seq) {
+        long gap = SkipMark.of(state).gap();
+        return gap > 0
+                && seq.value() > state.seq().value() + LifeLimits.NUMBERS
+                && seq.value() < ofClock(gap + 2 * HeartbeatLimits.LONGEST_STEP.toSeconds());
+    }
+
     /** For later mailboxes, too: one with the same name may have been created in the lost time. */
     private UidValidity uidValidity() {
         long ofClock = LifeLimits.EPOCH.getEpochSecond() + gap + LifeLimits.UID_VALIDITIES;

@@ -50,8 +50,9 @@ public record Gaps(
      * @param current with all changes that were acknowledged
      */
     boolean isLost(AccountState current, ModSeq seq) {
-        return seq.isAfter(current.seq())
-                ? due(current).isPresent()
-                : current.lives().skipAfterGap(seq);
+        if (!seq.isAfter(current.seq())) {
+            return current.lives().skipAfterGap(seq);
+        }
+        return due(current).isPresent() || Skip.mayBeOfLaterSkip(current, seq);
     }
 }

@@ -132,4 +132,15 @@ class SkipTest {
         assertFalse(
                 NewLife.afterPromotion(state, false, false, LifeLimits.EPOCH).life().isAfterGap());
     }
+
+    @Test
+    void onlyNumbersThatAWrongClockCanReachCountAsThoseOfALaterSkip() {
+        AccountState state = skipped(account(5), DAY);
+        ModSeq later = skipped(account(5), 366 * DAY).seq();
+
+        assertTrue(Skip.mayBeOfLaterSkip(state, later));
+        assertFalse(Skip.mayBeOfLaterSkip(account(5), later));
+        assertFalse(Skip.mayBeOfLaterSkip(state, new ModSeq(state.seq().value() + 1000)));
+        assertFalse(Skip.mayBeOfLaterSkip(state, new ModSeq(Long.MAX_VALUE)));
+    }
 }
