@@ -259,6 +259,11 @@ public final class MailboxService implements AutoCloseable {
         return skips && !copy.isHeld() ? Optional.of(heartbeat) : Optional.empty();
     }
 
+    /** The store's age after its last gap, also at a site that does not serve; zero for none. */
+    public long lastGap() {
+        return skips ? heartbeat.gap().age() : 0;
+    }
+
     /** Begins to renew the store's heartbeat. To be called once. */
     public void startHeartbeat() {
         node.rounds().start(Round.every(HeartbeatLimits.PERIOD, "heartbeat", this::beat).urgent());

@@ -56,6 +56,13 @@ record Beat(long count, long time, long age, long countedUpTo, long gap) {
         return new Beat(count + 1, end, later, countsInFull ? end : countedUpTo, later);
     }
 
+    /** This beat with the gap of another store, unless its own is later. */
+    Beat inheriting(long other) {
+        return other > gap
+                ? new Beat(count + 1, time, Math.max(age, other), countedUpTo, other)
+                : this;
+    }
+
     Octets encode() {
         String text =
                 "count=%s time=%s age=%s counted=%s gap=%s"

@@ -57,6 +57,8 @@ public final class Heartbeat {
     private volatile Known known =
             new Known(Optional.empty(), Gap.NONE, Instant.EPOCH, Instant.EPOCH, true);
 
+    private volatile boolean isDoubted;
+
     private volatile Runnable listener = () -> {};
 
     /** Reads nothing yet. */
@@ -84,6 +86,7 @@ public final class Heartbeat {
         Known last = known;
         boolean isCurrent =
                 isWithin(HeartbeatLimits.PERIOD.multipliedBy(3), last.tried(), clock.instant())
+                        && !isDoubted
                         && (!last.hasFailed() || last.gap().isAssumed());
         return isCurrent ? last.gap() : reread(last);
     }
@@ -106,6 +109,21 @@ public final class Heartbeat {
             lock.unlock();
         }
         return known.gap();
+    }
+
+    /** Makes the next {@link #gap} read the row, as another node may have inherited a gap. */
+    public void doubt() {
+        isDoubted = true;
+    }
+
+    /**
+     * Takes over the last gap of the store whose accounts this one is about to serve: some may have
+     * yet to skip. Fails if the store does.
+     */
+    public void inherit(long gap) {
+        if (gap > 0) {
+            renew(it -> it.inheriting(gap), UnaryOperator.identity());
+        }
     }
 
     /** Sets what runs when this node finds a new gap in the row, before any caller gets it. */
@@ -144,9 +162,13 @@ public final class Heartbeat {
 
     /** Renews the row, unless another node has just done so. Fails if the store does. */
     public void renew() {
+        renew(UnaryOperator.identity(), UnaryOperator.identity());
+    }
+
+    private void renew(UnaryOperator<Beat> ofBeat, UnaryOperator<ClockHistory> ofClocks) {
         lock.lock();
         try {
-            Beat beat = renewed(UnaryOperator.identity());
+            Beat beat = renewed(ofBeat, ofClocks);
             if (known.beat().filter(it -> it.gap() != beat.gap()).isPresent()) {
                 listener.run();
             }
@@ -156,6 +178,7 @@ public final class Heartbeat {
             known = afterFailure(known, clock.instant());
             throw failure;
         } finally {
+            isDoubted = false;
             lock.unlock();
         }
     }
@@ -175,14 +198,14 @@ public final class Heartbeat {
         return last.orElseGet(() -> Beat.first(now)).afterGap(now);
     }
 
-    private Beat renewed(UnaryOperator<ClockHistory> change) {
+    private Beat renewed(UnaryOperator<Beat> ofBeat, UnaryOperator<ClockHistory> ofClocks) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Optional<Registry.Row> row = registry.find(SECTION, NAME);
             Optional<Beat> stored = row.flatMap(it -> Beat.decode(it.value()));
-            Beat next = after(stored, row.isPresent(), attempt > 0);
+            Beat next = ofBeat.apply(after(stored, row.isPresent(), attempt > 0));
             Optional<ClockHistory> before = row.flatMap(StoredClocks::in);
             Optional<ClockHistory> seen = resume(before);
-            Optional<ClockHistory> clocks = seen.map(change);
+            Optional<ClockHistory> clocks = seen.map(ofClocks);
             boolean hasClocks =
                     clocks.equals(seen)
                             && seen.stream()
@@ -219,13 +242,8 @@ public final class Heartbeat {
 
     /** Lets the steady clock of all nodes count outages and jumps up to this node's time. */
     public void catchUp() {
-        lock.lock();
-        try {
-            var _ = renewed(ClockHistory::caughtUp);
-            renew();
-        } finally {
-            lock.unlock();
-        }
+        renew(UnaryOperator.identity(), ClockHistory::caughtUp);
+        renew(); // the steady clock takes over what is stored
     }
 
     /** The value that the row should have now. */

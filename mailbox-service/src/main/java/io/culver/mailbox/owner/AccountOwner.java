@@ -182,6 +182,13 @@ public final class AccountOwner {
         execute(new OpId(environment.newId()), new Request.Planned(name, plan));
     }
 
+    /** Skips numbers now if that is due after a gap, as another store would not know of it. */
+    public void skipIfDue() {
+        if (environment.gaps().due(cachedOutline()).isPresent()) {
+            execute(new OpId(environment.newId()), new Request.ReserveEmailIds(1));
+        }
+    }
+
     /** The first of {@code count} unused email ids in a row, for contents that are to be stored. */
     public EmailId newEmailIds(int count) {
         return requests.newEmailIds(count);

@@ -218,4 +218,21 @@ class HeartbeatGapsTest {
         assertEquals(60, gapAtStart());
         assertTrue(Beat.decode(rows.row().value()).isPresent());
     }
+
+    @Test
+    void allNodesInheritALaterGapAndCountOnFromIt() {
+        var other = new Heartbeat(rows, clock);
+        run(Duration.ofMinutes(1), node, other);
+
+        node.inherit(5000);
+        node.inherit(4000);
+        other.doubt();
+
+        assertEquals(new Heartbeat.Gap(5000, false), other.gap());
+        int before = rows.reads;
+        assertEquals(other.gap(), node.gap());
+        assertEquals(before, rows.reads);
+        clock.advance(TEN_MINUTES);
+        assertEquals(5600, gapAtStart());
+    }
 }

@@ -29,6 +29,12 @@ class JmapOutageTest {
                             .formatted(boxes.getFirst(), boxes.getLast());
             ada.call("Email/set", create);
             String before = ada.state();
+            JsonNode known = ada.call("Email/query", "").path("ids");
+            String get =
+                    "ids: ['%s'], properties: ['blobId', 'threadId', 'mailboxIds']"
+                            .formatted(known.path(0).asString());
+            JsonNode stored = ada.call("Email/get", get).path("list");
+            String mailboxes = ada.call("Mailbox/get", "").path("state").asString();
 
             clock.lag(Duration.ZERO);
             String id =
@@ -37,6 +43,10 @@ class JmapOutageTest {
             JsonNode changes = ada.call("Email/changes", "sinceState: '" + before + "'");
             assertEquals(List.of(id), JmapUser.texts(changes.path("created")));
             assertEquals(0, changes.path("updated").size() + changes.path("destroyed").size());
+            assertEquals(stored, ada.call("Email/get", get).path("list"));
+            JsonNode ofMailboxes = ada.call("Mailbox/changes", "sinceState: '" + mailboxes + "'");
+            assertEquals(
+                    0, ofMailboxes.path("created").size() + ofMailboxes.path("destroyed").size());
             JsonNode email = ada.call("Email/get", "ids: ['" + id + "']").path("list").path(0);
             assertEquals(2, email.path("mailboxIds").size());
         }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.MailboxService;
+import io.culver.model.AccountId;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.net.LmtpClient;
@@ -197,6 +199,31 @@ class RolledBackTest {
     }
 
     @Test
+    void aMereOutageRebuildsNoIndexAndKeepsAllUidls() throws IOException {
+        deliver("second");
+        imap("SELECT INBOX", "STORE 1 +FLAGS (\\Seen)");
+        awaitIndex();
+        List<String> before = uidls();
+
+        clock.advance(STOP);
+        site.restart();
+        deliver("third");
+        awaitIndex();
+
+        assertEquals(
+                1, site.meters().get("search_indexed_messages_total").functionCounter().count());
+        assertEquals("* SEARCH 1", imap("EXAMINE INBOX", "UID SEARCH BODY first"));
+        assertTrue(known().lastUid > STOP.toSeconds());
+        assertEquals(before, uidls().subList(0, 2));
+    }
+
+    private void awaitIndex() {
+        MailboxService core = site.server().node().orElseThrow().core();
+        AccountId ada = site.idOf(ADA).orElseThrow();
+        core.mail().textSearch().awaitIndexed(ada, core.mail().owners().owner(ada).current().seq());
+    }
+
+    @Test
     void eventsOfAccountsGetNoNumberTwice() throws IOException {
         site.must("receiver add panel --kind=account");
         Path snapshot = site.snapshot(folder.resolve("snapshot"));
@@ -232,5 +259,86 @@ class RolledBackTest {
                         answer);
             }
         }
+    }
+
+    /** Rolls back a delivery, and returns what a client has seen of it. */
+    private Known loseADelivery() throws IOException {
+        Path snapshot = site.snapshot(folder.resolve("snapshot"));
+        deliver("lost");
+        Known phone = known();
+        rollBack(snapshot);
+        return phone;
+    }
+
+    private static void assertNextIsAbove(Known lost, Site at) {
+        try (ImapClient client = at.logIn(ADA)) {
+            String answer = client.append("INBOX", Site.message("next")).orThrow().status();
+            assertTrue(number("APPENDUID " + lost.validity, answer) > lost.lastUid, answer);
+            String status =
+                    client.command("STATUS INBOX (HIGHESTMODSEQ)")
+                            .orThrow()
+                            .untagged()
+                            .getFirst()
+                            .text();
+            assertTrue(number("HIGHESTMODSEQ", status) > lost.modSeq, status);
+        }
+    }
+
+    @Test
+    void aPlannedSwitchCarriesASkipThatIsDue() throws IOException {
+        Known phone = loseADelivery();
+        try (var standby = new Site(folder.resolve("standby"), clock)) {
+            standby.must(site.invite());
+            site.awaitStandby();
+
+            site.must("site demote");
+            standby.must("site promote");
+
+            assertNextIsAbove(phone, standby);
+        }
+    }
+
+    @Test
+    void aMoveCarriesASkipThatIsDueAndAPackOrBackupRenewsUidValidity() throws IOException {
+        Known phone = loseADelivery();
+        Path pack = folder.resolve("ada.culver");
+        Path backup = folder.resolve("backup");
+        site.must("account pack %s %s".formatted(ADA, pack));
+        site.must("backup " + backup);
+
+        try (var other = new Site(folder.resolve("other"), clock)) {
+            site.must("account move %s --to=%s".formatted(ADA, other.data()));
+            assertNextIsAbove(phone, other);
+        }
+        site.restore(backup);
+        assertRenewed(phone);
+        site.close();
+        site = new Site(folder.resolve("unpacked"), clock);
+        site.must("account unpack " + pack);
+        assertRenewed(phone);
+    }
+
+    private void assertRenewed(Known lost) throws IOException {
+        deliver("next");
+        Known now = known();
+        assertTrue(now.validity > lost.validity && now.modSeq > lost.modSeq, now::toString);
+        assertNotEquals(lost.lastUidl, now.lastUidl);
+    }
+
+    @Test
+    void aClientLearnsOfLowerUidsAfterALostTimeWhoseClockWasAhead() throws IOException {
+        Path snapshot = site.snapshot(folder.resolve("snapshot"));
+        clock.advance(Duration.ofDays(365));
+        deliver("lost");
+        Known phone = known();
+        clock.advance(Duration.ofDays(-365));
+        rollBack(snapshot);
+
+        deliver("contract");
+
+        long uid = known().lastUid;
+        assertNotEquals(phone.lastUid, uid);
+        List<String> news = resynchronized(phone);
+        assertTrue(news.getLast().contains("UID " + uid + " "), news::toString);
     }
 }

@@ -120,6 +120,7 @@ public final class StandbyTopic implements Topic, RecipientTopic.Sites {
                         new ShippedContents(store.messages(), store.blobs()),
                         primary,
                         core.copy(),
+                        core::lastGap,
                         new Semaphore(SiteLimits.SNAPSHOTS, true),
                         core.node().clock(),
                         "",
@@ -156,6 +157,7 @@ public final class StandbyTopic implements Topic, RecipientTopic.Sites {
     private void enter(Site site) {
         // A receiver may have been shipped a moment before the promotion.
         others.events().feeds().expireReceivers();
+        core.heartbeat().doubt();
         core.mail().owners().evictAll();
         if (!site.serves()) {
             core.watches().sessions().end(new SessionFilter.All(), SessionEndReason.OPERATOR);
@@ -193,6 +195,7 @@ public final class StandbyTopic implements Topic, RecipientTopic.Sites {
                 mail.indexCopies(),
                 mail.notices(),
                 core.copy(),
+                core.heartbeat(),
                 core.secrets(),
                 mail.identifiers());
     }

@@ -192,6 +192,7 @@ final class SimulatedSite implements AutoCloseable {
                         new ShippedContents(raw.messages(), raw.blobs()),
                         asPrimary,
                         core.copy(),
+                        core::lastGap,
                         new Semaphore(1),
                         clock,
                         "",

@@ -316,7 +316,8 @@ class StandbyRulesTest {
                                                                 it.keyProbe(),
                                                                 false,
                                                                 false,
-                                                                it.mark()),
+                                                                it.mark(),
+                                                                it.gap()),
                                                         passes,
                                                         pending,
                                                         true)

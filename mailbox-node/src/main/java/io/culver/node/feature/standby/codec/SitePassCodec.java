@@ -38,6 +38,7 @@ public final class SitePassCodec {
                 .setRelease(it.release())
                 .setIsEncrypted(it.isEncrypted())
                 .setKeyProbe(OctetsCodec.encode(it.keyProbe()))
+                .setGap((int) it.gap())
                 .setSuspends(it.suspends())
                 .setMark(it.mark())
                 .build();
@@ -118,7 +119,8 @@ public final class SitePassCodec {
                 OctetsCodec.decode(it.getKeyProbe()),
                 it.getSuspends(),
                 it.getIsEncrypted(),
-                it.getMark());
+                it.getMark(),
+                Integer.toUnsignedLong(it.getGap()));
     }
 
     public static RecordKey decode(SiteKey it) {

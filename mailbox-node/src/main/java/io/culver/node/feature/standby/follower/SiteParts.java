@@ -5,6 +5,7 @@ import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.store.AccountStore;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.contents.AppendMessages;
+import io.culver.mailbox.heartbeat.Heartbeat;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.mailbox.search.IndexCopies;
@@ -27,5 +28,6 @@ public record SiteParts(
         IndexCopies indexCopies,
         NewMailNotices notices,
         StoreCopy copy,
+        Heartbeat heartbeat,
         StoredSecrets secrets,
         AclIdentifiers identifiers) {}

@@ -190,7 +190,8 @@ public record StandbyCommands(StandbyNode node) {
             }
             node.pause(POLL);
         }
-        primary.steer(Primary.Action.HAND_OVER, state.demotion().orElseThrow());
+        long gap = primary.steer(Primary.Action.HAND_OVER, state.demotion().orElseThrow()).gap();
+        node.core().heartbeat().inherit(gap);
         node.here().suspension().follow(state.suspends());
         new FormerSites(node).inherit(primary, node.rows().link().orElseThrow().fingerprint());
         var promotion =

@@ -65,6 +65,7 @@ public interface Primary extends AutoCloseable {
      *     to open it
      * @param suspends whether it withholds the rights that a distrusted primary has shipped
      * @param mark the number of the release whose formats its store may have
+     * @param gap the age of its store after the last gap in its heartbeat; zero if there was none
      */
     record State(
             SiteRole role,
@@ -75,7 +76,8 @@ public interface Primary extends AutoCloseable {
             Octets keyProbe,
             boolean suspends,
             boolean isEncrypted,
-            int mark) {}
+            int mark,
+            long gap) {}
 
     /**
      * A change that the standby must fetch.

@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Answers one caller of the port. A call of the standby writes no mail.
@@ -56,6 +57,7 @@ public record ServedPrimary(
         ShippedContents contents,
         PrimaryCommands commands,
         StoreCopy copy,
+        LongSupplier lastGap,
         Semaphore snapshots,
         Clock clock,
         String token,
@@ -63,7 +65,15 @@ public record ServedPrimary(
         implements Primary {
     public ServedPrimary as(String otherToken, int otherRelease) {
         return new ServedPrimary(
-                records, contents, commands, copy, snapshots, clock, otherToken, otherRelease);
+                records,
+                contents,
+                commands,
+                copy,
+                lastGap,
+                snapshots,
+                clock,
+                otherToken,
+                otherRelease);
     }
 
     private SiteStore here() {
@@ -211,7 +221,8 @@ public record ServedPrimary(
                 here().rows().secrets().keys().seal(Octets.EMPTY, new byte[0]),
                 here().suspension().isOn(),
                 here().isEncrypted(),
-                here().plain().marks().release().number());
+                here().plain().marks().release().number(),
+                lastGap.getAsLong());
     }
 
     @Override

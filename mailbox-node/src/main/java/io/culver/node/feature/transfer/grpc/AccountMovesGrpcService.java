@@ -5,6 +5,7 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.ListedMailbox;
 import io.culver.model.ModSeq;
@@ -133,7 +134,11 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     @Override
     public void holdAccount(
             HoldAccountRequest request, StreamObserver<HoldAccountResponse> response) {
-        boolean wasOpen = owners.statuses().hold(find(request.getLogin()));
+        AccountId account = find(request.getLogin());
+        if (owners.statuses().of(account) == Head.Status.OPEN) {
+            owners.owner(account).skipIfDue();
+        }
+        boolean wasOpen = owners.statuses().hold(account);
         Unary.answer(response, HoldAccountResponse.newBuilder().setWasHeld(!wasOpen).build());
     }
 
