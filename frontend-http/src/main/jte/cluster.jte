@@ -41,8 +41,10 @@
         <div class="tier-link"></div>
         @template.part.tier(v, "cluster.store", nodes = @`
             !{var store = cluster.store();}
-            @template.part.node(v, t.text("cluster.store", store.kind()), store.responds() ? "cluster.node.ready" : "cluster.node.down",
-                store.responds() ? "" : "away")
+            !{var refuses = cluster.health().refusal().isPresent();}
+            @template.part.node(v, t.text("cluster.store", store.kind()),
+                !store.responds() ? "cluster.node.down" : refuses ? "cluster.node.no-mail" : "cluster.node.ready",
+                !store.responds() ? "away" : refuses ? "warning" : "")
             @for(var it : store.nodes())
                 @template.part.node(v, it.name(), it.up() ? "cluster.node.ready" : "cluster.node.down", it.up() ? "" : "away",
                     t.name(List.of(it.datacenter(), it.rack())))

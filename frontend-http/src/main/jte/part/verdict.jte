@@ -7,7 +7,11 @@
 !{var t = v.words();}
 !{var verdict = health.verdict();}
 <div class="alert ${verdict == Health.Verdict.OK ? "alert-success" : verdict == Health.Verdict.DOWN ? "alert-danger" : "alert-warning"}">
-    <div class="fw-semibold">${t.text(health.standby() ? "cluster.standby-verdict" : "cluster.verdict", verdict)}</div>
+    @if(verdict == Health.Verdict.DEGRADED && !health.standby() && health.refusal().isPresent())
+        <div class="fw-semibold">${t.text("cluster.no-mail")}</div>
+    @else
+        <div class="fw-semibold">${t.text(health.standby() ? "cluster.standby-verdict" : "cluster.verdict", verdict)}</div>
+    @endif
     @for(var it : health.symptoms())
         <div>
             ${t.say(Words.key("cluster.symptom", it.kind()), it.subject(), it.time(), it.by().orElse(""))}

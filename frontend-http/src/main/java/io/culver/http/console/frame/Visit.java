@@ -86,13 +86,9 @@ public final class Visit {
 
     /** The same with the texts of another path. */
     public Failure explain(MailError error, String said, String path) {
-        Optional<Instant> outage =
-                error == MailError.UNAVAILABLE ? storeAwaySince() : Optional.empty();
+        Optional<Failure> outage = error == MailError.UNAVAILABLE ? outage() : Optional.empty();
         if (outage.isPresent()) {
-            return Failure.of(503, "cluster.verdict.down")
-                    .withDetail(
-                            "store: does not respond since "
-                                    + outage.get().truncatedTo(ChronoUnit.SECONDS));
+            return outage.get();
         }
         Optional<LoginName> account = otherAccount().or(this::ownAccount);
         if (error == MailError.UNAVAILABLE && account.isPresent()) {
@@ -108,9 +104,14 @@ public final class Visit {
         return Failure.of(error, said, path, words.language());
     }
 
-    private Optional<Instant> storeAwaySince() {
+    private Optional<Failure> outage() {
         try {
-            return runWithoutToken(new ShowOutage()).since();
+            ShowOutage.Outage outage = runWithoutToken(new ShowOutage());
+            return outage.since()
+                    .map(it ->
+                            "store: does not respond since " + it.truncatedTo(ChronoUnit.SECONDS))
+                    .map(Failure.of(503, "cluster.verdict.down")::withDetail)
+                    .or(() -> outage.refusal().map(Failure.of(503, "cluster.no-mail")::withDetail));
         } catch (MailException | StatusRuntimeException _) {
             return Optional.empty();
         }

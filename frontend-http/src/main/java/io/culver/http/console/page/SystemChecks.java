@@ -62,7 +62,9 @@ record SystemChecks(Visit visit, Concerns concerns) {
     }
 
     private void cluster(ClusterState cluster) {
-        if (!ClusterPage.isWell(cluster)) {
+        if (cluster.health().refusal().isPresent()) {
+            concerns.add(Severity.URGENT, PAGE, "attention.no-mail");
+        } else if (!ClusterPage.isWell(cluster)) {
             concerns.add(Severity.URGENT, PAGE, "attention.cluster");
         }
         if (cluster.lastBackup().isPresent()) {

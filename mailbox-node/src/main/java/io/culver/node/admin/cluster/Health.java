@@ -25,6 +25,11 @@ public record Health(
         List<Symptom> symptoms,
         boolean standby,
         List<StoreRisk> risks) {
+    /** Why the store takes no new mail, although it can be read. */
+    public Optional<Symptom> refusal() {
+        return symptoms.stream().filter(Symptom::refusesMail).findFirst();
+    }
+
     /** A line for each risk. */
     List<String> riskLines() {
         return risks.stream().map(Health::line).toList();
@@ -49,16 +54,18 @@ public record Health(
                 + ": "
                 + switch (verdict) {
                     case OK -> role + (standby ? "; " : ", and ") + "nothing is missing";
-                    case DEGRADED ->
-                            role
-                                    + (standby ? "; " : ", but ")
-                                    + (faults.isEmpty()
-                                            ? "a part is slow or wrong"
-                                            : "a part is missing");
+                    case DEGRADED -> role + (standby ? "; " : ", but ") + worst();
                     case DOWN -> "users are not served";
                     case UNKNOWN ->
                             "this node is starting or stopping, or does not know all processes; try again";
                 };
+    }
+
+    private String worst() {
+        if (refusal().isPresent()) {
+            return "the store takes no new mail";
+        }
+        return faults.isEmpty() ? "a part is slow or wrong" : "a part is missing";
     }
 
     /** The code is the exit code of the command, and the value of the metric. */

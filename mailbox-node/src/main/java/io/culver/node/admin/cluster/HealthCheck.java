@@ -81,7 +81,7 @@ public final class HealthCheck {
         if (inCluster.isEmpty()) {
             store.refresh();
         }
-        return inCluster.orElse(storeAwaySince().isEmpty());
+        return inCluster.orElse(store.awaySince().isEmpty());
     }
 
     private boolean isStoreSickOnlyForSome() {
@@ -105,8 +105,11 @@ public final class HealthCheck {
         return fault.isOutage() && !isOnlyHere;
     }
 
-    Optional<Instant> storeAwaySince() {
-        return store.awaySince();
+    /** Does not ask the store. */
+    ShowOutage.Outage outage() {
+        return new ShowOutage.Outage(
+                store.awaySince(),
+                disk.find().stream().filter(Symptom::refusesMail).findFirst().map(Symptom::line));
     }
 
     private Health lastKnown() {

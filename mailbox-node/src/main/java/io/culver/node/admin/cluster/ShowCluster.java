@@ -193,9 +193,7 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                         out.line(
                                 "purging: %s behind the clock, after an outage or a jump; it catches up by itself, or by 'culver cluster catch-up'",
                                 PurgingDelay.text(it)));
-        if (!state.oneProcess()) {
-            printHealth(state.health(), out);
-        }
+        printHealth(state.health(), out);
     }
 
     private static String describe(ClusterState.UpgradeState upgrade) {

@@ -8,20 +8,23 @@ import io.culver.node.frame.api.Right;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Without the store nobody can log in, so anybody may learn this much. */
+/** Nobody can log in unless the store can write, so anybody may learn this much. */
 @Description(
         name = "console outage",
         audit = "show-outage",
         right = Right.LOGIN,
         reads = true,
         isForConsole = true,
-        text = "Returns since when the store has not responded, if it does not.")
+        text = "Returns since when the store has not responded, or why it takes no mail.")
 public record ShowOutage() implements Operation<ClusterTopic, ShowOutage.Outage> {
-    public record Outage(Optional<Instant> since) {}
+    /**
+     * @param refusal the line of {@code cluster check} for a store that takes no mail
+     */
+    public record Outage(Optional<Instant> since, Optional<String> refusal) {}
 
     @Override
     public Outage run(Call<ClusterTopic> on) {
-        return new Outage(on.topic().health().storeAwaySince());
+        return on.topic().health().outage();
     }
 
     @Override

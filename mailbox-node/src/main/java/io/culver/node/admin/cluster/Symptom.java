@@ -36,6 +36,10 @@ public record Symptom(
         return new Symptom(kind, part, name, time.toMillis(), Optional.empty(), passedOver);
     }
 
+    boolean refusesMail() {
+        return kind == Kind.READ_ONLY || kind == Kind.FULL;
+    }
+
     /** The part and its name, for people. */
     public String subject() {
         return switch (part) {

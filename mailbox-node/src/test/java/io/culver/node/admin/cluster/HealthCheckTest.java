@@ -91,18 +91,26 @@ class HealthCheckTest {
         writes = new WriteCondition(Optional.of("Disk quota exceeded"), false, true);
         assertDegraded(
                 "store: cannot write (Disk quota exceeded); changes fail, and new mail waits");
-        assertEquals(0, meters.get("culver_store_accepts_mail").gauge().value());
+        assertTakesNoMail();
 
         writes = new WriteCondition(Optional.empty(), true, false);
         assertDegraded("store: its disk is full; new mail waits");
-        assertEquals(0, meters.get("culver_store_accepts_mail").gauge().value());
+        assertTakesNoMail();
 
         writes = new WriteCondition(Optional.empty(), false, true);
         assertDegraded("store: a write has failed in the last minute");
         assertEquals(1, meters.get("culver_store_accepts_mail").gauge().value());
+        assertEquals(Optional.empty(), check.outage().refusal());
 
         writes = WriteCondition.SOUND;
         assertSays(Verdict.OK);
+    }
+
+    private void assertTakesNoMail() {
+        Health health = check.now();
+        assertEquals("DEGRADED: users are served, but the store takes no new mail", health.line());
+        assertEquals(Optional.of(health.symptoms().getFirst().line()), check.outage().refusal());
+        assertEquals(0, meters.get("culver_store_accepts_mail").gauge().value());
     }
 
     private void assertDegraded(String symptom) {
