@@ -1,13 +1,24 @@
 package io.culver.lmtp;
 
 import io.culver.lmtp.netty.Transport;
+import io.culver.model.share.HandleShare;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
-/** No certificate, and no load balancer. The module standalone tests both. */
+/**
+ * No certificate, no load balancer, and no limit of file handles. The module standalone tests
+ * these.
+ */
 public final class PlainTransport implements Transport {
+    @Override
+    public ChannelHandler newGate(HandleShare handles) {
+        return new ChannelInboundHandlerAdapter();
+    }
+
     @Override
     public boolean hasCertificate() {
         return false;

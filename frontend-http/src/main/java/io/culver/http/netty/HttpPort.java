@@ -4,10 +4,10 @@ import io.culver.http.web.HttpLimits;
 import io.culver.http.web.Site;
 import io.culver.model.HeapShare;
 import io.culver.model.Network;
-import io.culver.model.share.HandleShare;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.http.server.netty.NettyEmbeddedServer;
 import io.micronaut.http.server.netty.NettyEmbeddedServerFactory;
+import io.micronaut.http.server.netty.NettyServerCustomizer;
 import io.micronaut.http.server.netty.configuration.NettyHttpServerConfiguration;
 import io.micronaut.runtime.ApplicationConfiguration;
 import io.netty.channel.ChannelHandler;
@@ -73,9 +73,11 @@ public final class HttpPort implements AutoCloseable {
     /**
      * Starts to listen.
      *
+     * @param gate sees the listening channel, to bound the connections that it accepts
      * @throws ServerStartupException if the address cannot be used
      */
-    public HttpPort(ApplicationContext context, Config config, Site site, HandleShare handles) {
+    public HttpPort(
+            ApplicationContext context, Config config, Site site, NettyServerCustomizer gate) {
         var settings =
                 new NettyHttpServerConfiguration(context.getBean(ApplicationConfiguration.class));
         settings.setHost(config.address().getAddress().getHostAddress());
@@ -86,7 +88,7 @@ public final class HttpPort implements AutoCloseable {
         settings.setIdleTimeout(IDLE);
         connections = new HttpConnections(config, site);
         server = context.getBean(NettyEmbeddedServerFactory.class).build(settings);
-        HandleGate.set(server, handles);
+        server.register(gate);
         server.register(connections);
         address = new InetSocketAddress(config.address().getAddress(), server.start().getPort());
     }

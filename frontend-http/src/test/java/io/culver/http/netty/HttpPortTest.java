@@ -3,11 +3,11 @@ package io.culver.http.netty;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.file.FileHandles;
 import io.culver.http.web.HttpLimits;
 import io.culver.http.web.Response;
 import io.culver.http.web.Site;
 import io.micronaut.context.ApplicationContext;
+import io.micronaut.http.server.netty.NettyServerCustomizer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -51,7 +51,7 @@ class HttpPortTest {
                 context,
                 new HttpPort.Config(address, Optional.empty(), List.of(), patience),
                 site,
-                FileHandles.OF_THIS_PROCESS.http());
+                new NettyServerCustomizer() {});
     }
 
     private static Socket send(HttpPort port, String text) throws IOException {

@@ -9,10 +9,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
  * Closes the connections for which a share has no file handle. It belongs to the listening channel:
  * that can accept thousands before the busy threads of the connections have closed one.
  */
-final class HandleGate extends ChannelInboundHandlerAdapter {
+public final class HandleGate extends ChannelInboundHandlerAdapter {
     private final HandleShare handles;
 
-    HandleGate(HandleShare handles) {
+    public HandleGate(HandleShare handles) {
         this.handles = handles;
     }
 

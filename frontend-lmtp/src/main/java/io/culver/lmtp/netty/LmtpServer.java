@@ -110,7 +110,7 @@ public final class LmtpServer implements AutoCloseable {
     private Channel bind(ServerBootstrap server, SocketAddress address) {
         ChannelFuture bound =
                 server.group(eventLoops)
-                        .handler(new HandleGate(handles))
+                        .handler(transport.newGate(handles))
                         .childOption(ChannelOption.AUTO_READ, false)
                         .childOption(
                                 ChannelOption.RECVBUF_ALLOCATOR,

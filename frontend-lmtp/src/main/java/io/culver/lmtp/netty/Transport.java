@@ -1,12 +1,17 @@
 package io.culver.lmtp.netty;
 
+import io.culver.model.share.HandleShare;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
 /** How connections begin: a process does this in the same way for all of its servers. */
 public interface Transport {
+    /** A handler for one listening channel, which closes the connections that get no handle. */
+    ChannelHandler newGate(HandleShare handles);
+
     /** Whether there is a certificate, which {@link #startTls} needs. */
     boolean hasCertificate();
 

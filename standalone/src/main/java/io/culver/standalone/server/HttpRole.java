@@ -13,6 +13,7 @@ import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.HttpSettings;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
+import io.culver.standalone.server.netty.SharedGate;
 import io.culver.standalone.server.netty.SharedTls;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -67,16 +68,9 @@ final class HttpRole {
                 new HttpFrontend(
                         mailbox, http.checkedCallsPerSecond(), process.clock(), process.meters());
         try {
-            process.listens(
-                    NAME,
-                    process.closers()
-                            .add(
-                                    new HttpPort(
-                                            settings.context(),
-                                            config,
-                                            site,
-                                            FileHandles.OF_THIS_PROCESS.http()))
-                            .address());
+            var gate = new SharedGate(FileHandles.OF_THIS_PROCESS.http());
+            var port = new HttpPort(settings.context(), config, site, gate);
+            process.listens(NAME, process.closers().add(port).address());
         } catch (ServerStartupException failure) {
             throw new ConfigurationException(
                     "culver.http.port: " + BindFailure.text(address, failure), failure);

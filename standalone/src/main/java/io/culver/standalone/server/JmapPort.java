@@ -14,6 +14,7 @@ import io.culver.model.share.HandleShare;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.JmapSettings;
 import io.culver.standalone.config.Settings;
+import io.culver.standalone.server.netty.SharedGate;
 import io.culver.standalone.server.netty.SharedTls;
 import io.micronaut.http.server.exceptions.ServerStartupException;
 import java.net.InetSocketAddress;
@@ -71,11 +72,8 @@ final class JmapPort {
                                         process.random(),
                                         process.meters()));
         try {
-            process.listens(
-                    NAME,
-                    process.closers()
-                            .add(new HttpPort(settings.context(), config, site, clients))
-                            .address());
+            var port = new HttpPort(settings.context(), config, site, new SharedGate(clients));
+            process.listens(NAME, process.closers().add(port).address());
         } catch (ServerStartupException failure) {
             throw new ConfigurationException(
                     "culver.jmap.port: " + BindFailure.text(address, failure), failure);

@@ -1,13 +1,13 @@
 package io.culver.standalone.server;
 
 import io.culver.file.FileHandles;
-import io.culver.http.netty.HandleGate;
 import io.culver.http.netty.RequestDeadline;
 import io.culver.model.BindFailure;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.ManagementSettings;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
+import io.culver.standalone.server.netty.SharedGate;
 import io.micronaut.http.server.exceptions.ServerStartupException;
 import io.micronaut.http.server.netty.NettyEmbeddedServer;
 import io.micronaut.inject.qualifiers.Qualifiers;
@@ -98,7 +98,8 @@ final class Management implements AutoCloseable {
                         .registerSingleton(
                                 HealthIndicator.class, condition, Qualifiers.byName(name)));
         EmbeddedServer server = settings.context().getBean(EmbeddedServer.class);
-        HandleGate.set(server, FileHandles.OF_THIS_PROCESS.monitoring());
+        ((NettyEmbeddedServer) server)
+                .register(new SharedGate(FileHandles.OF_THIS_PROCESS.monitoring()));
         RequestDeadline.set(server, deadline);
         try {
             var started = (NettyEmbeddedServer) server.start();

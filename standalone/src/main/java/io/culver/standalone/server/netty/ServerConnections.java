@@ -1,6 +1,6 @@
 package io.culver.standalone.server.netty;
 
-import io.culver.http.netty.HandleGate;
+import io.culver.imap.netty.HandleGate;
 import io.culver.model.share.HandleShare;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;

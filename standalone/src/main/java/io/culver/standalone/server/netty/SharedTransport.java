@@ -3,11 +3,14 @@ package io.culver.standalone.server.netty;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.netty.Certificates;
 import io.culver.imap.netty.ClientHelloGuard;
+import io.culver.imap.netty.HandleGate;
 import io.culver.imap.netty.ProxyHeader;
 import io.culver.imap.netty.ProxyHeaderDecoder;
 import io.culver.lmtp.netty.Transport;
 import io.culver.model.Network;
+import io.culver.model.share.HandleShare;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -22,6 +25,11 @@ import java.util.function.Consumer;
 public record SharedTransport(Optional<Certificates> certificates, List<Network> endingTls)
         implements Transport {
     private static final Timeouts TIMEOUTS = Timeouts.STANDARD;
+
+    @Override
+    public ChannelHandler newGate(HandleShare handles) {
+        return new HandleGate(handles);
+    }
 
     @Override
     public boolean hasCertificate() {
