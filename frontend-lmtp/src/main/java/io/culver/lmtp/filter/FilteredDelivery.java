@@ -46,6 +46,9 @@ final class FilteredDelivery {
     /** How long a repeated message is not redirected again: as long as it is not stored again. */
     private static final Duration REPETITION = Duration.ofMinutes(20);
 
+    /** The MTA tries for days, and an earlier copy ends with the retention. */
+    private static final Duration BETWEEN_KEPT_COPIES = Duration.ofDays(1);
+
     private final RecipientAccount account;
     private final Delivery delivery;
     private final Outcome outcome;
@@ -93,11 +96,6 @@ final class FilteredDelivery {
             storeAndRedirect();
             List<Action.Reject> rejects = all(Action.Reject.class);
             result = rejects.isEmpty() ? new FilterResult.Accepted() : refuse(rejects.getFirst());
-            if (!actions.hasStored()
-                    && !all(Action.Redirect.class).isEmpty()
-                    && rejects.isEmpty()) {
-                actions.keepForwarded();
-            }
             notifyUser();
             outcome.seen().forEach(it -> seen.put(SeenIds.key(it.id()), it.lifetime()));
 
@@ -139,7 +137,25 @@ final class FilteredDelivery {
         if (accepted.size() < redirects.size()) {
             keepUnchanged();
         }
-        accepted.forEach(this::redirect);
+        if (accepted.isEmpty() || actions.hasStored() || !all(Action.Reject.class).isEmpty()) {
+            accepted.forEach(this::redirect);
+        } else {
+            redirectWithoutCopy(accepted);
+        }
+    }
+
+    /** Keeps the message as deleted mail first, but not at each attempt that the relay defers. */
+    private void redirectWithoutCopy(List<Action.Redirect> redirects) {
+        String id = "kept " + deliveryId;
+        boolean isKeptNow = !account.hasSeen(id) && actions.keepForwarded();
+        try {
+            redirects.forEach(this::redirect);
+        } catch (RedirectDeferredException deferred) {
+            if (isKeptNow && !deliveryId.isEmpty()) {
+                seen.put(SeenIds.key(id), BETWEEN_KEPT_COPIES);
+            }
+            throw deferred;
+        }
     }
 
     private void store(Action.Store store) {

@@ -78,17 +78,26 @@ final class RecipientActions {
         hasStored = true;
     }
 
-    /** Lets the user undelete a message that was forwarded without a copy. Never fails. */
-    void keepForwarded() {
+    /**
+     * Lets the user undelete a message that is forwarded without a copy. Fails only if a later
+     * attempt may succeed.
+     *
+     * @return false if the account cannot keep it, as at a node of 0.7
+     */
+    boolean keepForwarded() {
         try {
             store.keepForwarded(
                     account(), id(mail.id() + " forwarded without a copy"), mail.message());
-        } catch (RuntimeException failure) {
-            // Another attempt of the MTA would forward it again.
+            return true;
+        } catch (MailException failure) {
+            if (failure.isTemporary()) {
+                throw failure;
+            }
             log.atWarn()
                     .addKeyValue(LogFacts.ACCOUNT, account())
                     .addKeyValue("reason", failure.getMessage())
                     .log("Forwarded message was not kept, and cannot be undeleted");
+            return false;
         }
     }
 

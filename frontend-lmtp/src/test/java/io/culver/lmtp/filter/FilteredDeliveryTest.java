@@ -90,6 +90,9 @@ class FilteredDeliveryTest {
     private final List<String> notices = new ArrayList<>();
     private final Steps steps = new Steps();
 
+    /** The id of a message that the MTA repeats. */
+    private Optional<OpId> queued = Optional.empty();
+
     @BeforeEach
     void listen() {
         logged.start();
@@ -261,8 +264,8 @@ class FilteredDeliveryTest {
                         "me+lists@example.org",
                         recipient,
                         "127.0.0.1",
-                        new OpId(UUID.randomUUID()),
-                        false,
+                        queued.orElseGet(() -> new OpId(UUID.randomUUID())),
+                        queued.isPresent(),
                         false,
                         new ShortContent(MAIL.getBytes(StandardCharsets.UTF_8)));
         // Closing the outbox waits for automatic replies.
@@ -379,14 +382,35 @@ class FilteredDeliveryTest {
     }
 
     @Test
-    void keepsAForwardedMessageAsDeletedMailIfItCan() {
-        List<String> sent = List.of("offer a@example.net", "redirect a@example.net");
+    void keepsAMessageAsDeletedMailBeforeItIsForwarded() {
+        String script = "redirect \"a@example.net\";";
         assertEquals(
-                List.of(sent.getFirst(), sent.getLast(), "keep as deleted"),
-                deliver("redirect \"a@example.net\";"));
+                List.of("offer a@example.net", "keep as deleted", "redirect a@example.net"),
+                deliver(script));
 
         steps.refused.put("keep as deleted", MailError.UNAVAILABLE);
-        assertEquals(sent, deliver("redirect \"a@example.net\";"));
+        assertThrows(MailException.class, () -> deliver(script));
+        assertEquals(List.of("offer a@example.net"), steps.done);
+
+        steps.refused.put("keep as deleted", MailError.INVALID); // by a node of 0.7
+        assertEquals(List.of("offer a@example.net", "redirect a@example.net"), deliver(script));
+    }
+
+    @Test
+    void keepsOneCopyWhileTheRelayDefersTheForward() {
+        String script = "redirect \"a@example.net\";";
+        queued = Optional.of(new OpId(UUID.randomUUID()));
+        steps.refused.put("redirect a@example.net", MailError.UNAVAILABLE);
+        assertThrows(RedirectDeferredException.class, () -> deliver(script));
+        assertEquals(List.of("offer a@example.net", "keep as deleted", "remember 1"), steps.done);
+
+        assertThrows(RedirectDeferredException.class, () -> deliver(script));
+        assertEquals(List.of("offer a@example.net"), steps.done);
+
+        steps.refused.clear();
+        assertEquals(
+                List.of("offer a@example.net", "redirect a@example.net", "remember 1"),
+                deliver(script));
     }
 
     /** RFC 5228 §2.10.6 */
