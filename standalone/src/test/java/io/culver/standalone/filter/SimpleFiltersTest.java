@@ -130,6 +130,9 @@ class SimpleFiltersTest extends FilteredMailRig {
                         Optional.empty());
         assertEquals(List.of(), operator.run(missing).losses());
 
+        String listed = Commands.output(0, "message", "undelivered", ada.value(), "--data=" + data);
+        assertTrue(listed.contains(" <2@x>") && listed.contains("message undelete"), listed);
+
         command("account", "quota", ada.value(), "--storage=1M");
         command("message", "undelete", ada.value(), "--message-id=<2@x>");
         assertEquals(Map.of("INBOX", 1L), counts());

@@ -2,6 +2,7 @@ package io.culver.node.feature.past;
 
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.Undelivered;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
 import io.culver.node.frame.api.Description;
@@ -19,8 +20,10 @@ import java.util.Optional;
         right = Right.MAIL,
         reads = true,
         users = true,
-        text =
-                "Lists mail that was not stored, newest first: a filter discarded, forwarded or rejected it, or the account was full.")
+        text = {
+            "Lists mail that was not stored, newest first: a filter discarded, forwarded or rejected it, or the account was full.",
+            "What was forwarded counts as deleted mail, so message undelete brings it back until the retention ends."
+        })
 public record ListUndelivered(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(option = "--text", label = "TEXT", text = TimelineView.TEXT)
@@ -55,6 +58,11 @@ public record ListUndelivered(
     @Override
     public void print(Page page, Output out) {
         page.messages().forEach(it -> out.line("%s", it.text()));
+        if (page.messages().stream().anyMatch(it -> it.reason() == Undelivered.Reason.FORWARDED)) {
+            out.note(
+                    "forwarded mail is kept for the retention: 'culver message undelete %s --message-id ID' brings it back"
+                            .formatted(account));
+        }
         if (!page.complete()) {
             out.note("some days had more messages than are recorded");
         }

@@ -70,7 +70,14 @@ public record UndeliveredMail(
         }
 
         String text() {
-            return time + " " + TextForms.format(reason) + Heading.text(from, subject);
+            // The Message-ID is what undeletes it.
+            Optional<PrivateText> id =
+                    messageId.filter(_ -> reason == Undelivered.Reason.FORWARDED);
+            return time
+                    + " "
+                    + TextForms.format(reason)
+                    + Heading.text(from, subject)
+                    + Heading.text(Optional.empty(), id);
         }
     }
 
