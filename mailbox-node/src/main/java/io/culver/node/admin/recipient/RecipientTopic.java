@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,10 +91,12 @@ public final class RecipientTopic implements Topic {
     }
 
     private boolean defers(LoginName address, boolean isCaught, BooleanSupplier isFormer) {
-        boolean waits =
+        // A deleted account may have come back after the backup, or at the lost site.
+        Predicate<Wait> holdsBack =
                 isCaught
-                        ? missing.waits().stream().anyMatch(missing::holdsBackCatchAll)
-                        : !missing.waits().isEmpty() && !isFormer.getAsBoolean();
+                        ? missing::holdsBackCatchAll
+                        : it -> it.reason() != Reason.NO_ACCOUNT || !isFormer.getAsBoolean();
+        boolean waits = missing.waits().stream().anyMatch(holdsBack);
         if (waits) {
             mayHaveAddresses = true;
             addresses.add(address, clock.instant().truncatedTo(ChronoUnit.SECONDS));

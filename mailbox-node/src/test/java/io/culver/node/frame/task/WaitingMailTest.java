@@ -126,6 +126,18 @@ class WaitingMailTest extends TaskFixture {
     }
 
     @Test
+    void forADeletedAccountThatMayHaveComeBackAfterTheBackup() {
+        node.user(ADA);
+        node.user(BOB);
+        node.run(OPERATOR, new DeleteAccount(new LoginName(BOB), false));
+        assertFalse(waits(node, BOB));
+
+        node.run(OPERATOR, new StartWaiting());
+        assertTrue(waits(node, BOB));
+        assertEquals(List.of(BOB + " 1"), listed(node));
+    }
+
+    @Test
     void allNodesShareTheListAndTheEnd() throws IOException {
         TaskNode other = node("other");
         node.user(ADA);
