@@ -3,6 +3,8 @@ package io.culver.model;
 /** The {@link Reason}s that need no further value. Their names are sent between processes. */
 public enum Cause implements Reason {
     DISK_FULL(MailError.UNAVAILABLE, "The store's disk is full"),
+    /** Of files beside the store. It seldom passes before an operator acts. */
+    FAILING_DISK(MailError.UNAVAILABLE, "A disk fails"),
     /** The store answers, but a key for its data is absent. */
     MISSING_KEY(MailError.UNAVAILABLE, "A key for stored mail is missing"),
     /** The data are not damaged, although this node cannot read them. */

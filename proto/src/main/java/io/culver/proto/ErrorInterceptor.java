@@ -13,23 +13,35 @@ import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Closes a call whose handler fails by throwing or by {@code onError}. A {@link MailException} gets
  * its status from {@link GrpcErrors}. A gRPC status that is passed to {@code onError} is kept. Any
- * other failure becomes INTERNAL without a description.
+ * other failure becomes INTERNAL without a description, unless the service can explain it.
  */
 public final class ErrorInterceptor implements ServerInterceptor {
     private final Consumer<Throwable> faults;
     private final Consumer<String> limits;
+    private final Function<Throwable, Optional<MailException>> explanations;
+
+    /** For a service that has no explanation for any failure. */
+    public ErrorInterceptor(Consumer<Throwable> faults, Consumer<String> limits) {
+        this(faults, limits, _ -> Optional.empty());
+    }
 
     /**
      * Reports failures and limits.
      *
      * @param faults receives each failure that is not a refusal, for the log
      * @param limits receives the name of each limit that a caller reached, for metrics
+     * @param explanations finds the refusal that the caller gets for such a failure
      */
-    public ErrorInterceptor(Consumer<Throwable> faults, Consumer<String> limits) {
+    public ErrorInterceptor(
+            Consumer<Throwable> faults,
+            Consumer<String> limits,
+            Function<Throwable, Optional<MailException>> explanations) {
+        this.explanations = explanations;
         this.faults = faults;
         this.limits = limits;
     }
@@ -84,7 +96,10 @@ public final class ErrorInterceptor implements ServerInterceptor {
                     if (!isCancelled()) {
                         faults.accept(fault);
                     }
-                    closeOnce(Status.INTERNAL, new Metadata());
+                    Optional<MailException> refusal = explanations.apply(fault);
+                    closeOnce(
+                            refusal.map(GrpcErrors::status).orElse(Status.INTERNAL),
+                            refusal.map(GrpcErrors::trailers).orElseGet(Metadata::new));
                 }
             }
         }

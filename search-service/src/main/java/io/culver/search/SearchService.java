@@ -302,7 +302,8 @@ public final class SearchService implements AutoCloseable {
     private ErrorInterceptor errors(Consumer<Throwable> faults) {
         return new ErrorInterceptor(
                 faults,
-                limit -> meters.counter("search_limit_hits_total", "limit", limit).increment());
+                limit -> meters.counter("search_limit_hits_total", "limit", limit).increment(),
+                fault -> FailedWrites.refusal("The search service", fault));
     }
 
     private void maintain() {

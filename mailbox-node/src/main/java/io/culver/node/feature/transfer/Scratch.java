@@ -1,5 +1,6 @@
 package io.culver.node.feature.transfer;
 
+import io.culver.file.FailedWrites;
 import io.culver.file.PrivateFiles;
 import io.culver.file.Volume;
 import io.culver.model.MailError;
@@ -64,8 +65,7 @@ record Scratch(Path directory) implements AutoCloseable {
 
     static MailException failure(IOException e) {
         log.atWarn().setCause(e).log("Files of an import or export could not be used; it fails");
-        return new MailException(
-                MailError.CANNOT, "the mailbox node cannot use its disk: see its log");
+        return FailedWrites.refusalOfAny("the mailbox node", e);
     }
 
     @Override

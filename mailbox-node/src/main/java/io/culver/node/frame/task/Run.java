@@ -1,6 +1,7 @@
 package io.culver.node.frame.task;
 
 import io.culver.mailbox.work.Step;
+import io.culver.model.Cause;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.frame.api.Caller;
@@ -142,7 +143,7 @@ final class Run implements Continuation {
             } catch (MailException e) {
 
                 int most =
-                        latest == null && entry.claims() == 1
+                        (latest == null && entry.claims() == 1) || e.has(Cause.FAILING_DISK)
                                 ? TaskLimits.EARLY_RETRIES
                                 : TaskLimits.RETRIES;
                 if (!e.isTemporary()

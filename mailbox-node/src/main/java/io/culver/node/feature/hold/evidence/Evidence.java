@@ -4,12 +4,11 @@ import io.culver.accounts.directory.Groups;
 import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Registry;
+import io.culver.file.FailedWrites;
 import io.culver.file.Volume;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.store.Store;
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.node.feature.hold.Custodian;
 import io.culver.node.feature.hold.store.MatterAction;
 import io.culver.node.frame.access.Access;
@@ -81,8 +80,7 @@ public record Evidence(Sources sources, StoredFiles files, Path data, Clock cloc
             log.atWarn()
                     .setCause(e)
                     .log("Temporary files of an export could not be used; it fails");
-            throw new MailException(
-                    MailError.CANNOT, "the mailbox node cannot use its disk: see its log");
+            throw FailedWrites.refusalOfAny("the mailbox node", e);
         }
     }
 
