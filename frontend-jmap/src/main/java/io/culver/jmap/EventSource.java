@@ -10,7 +10,6 @@ import io.culver.jmap.core.RequestError;
 import io.culver.jmap.login.SharedLogin;
 import io.culver.jmap.mail.GuestSubscriptions;
 import io.culver.model.MailException;
-import io.culver.model.ModSeq;
 import io.culver.model.email.EmailState;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -174,8 +173,7 @@ final class EventSource {
         Optional<EmailState> before = Optional.ofNullable(states.get(id));
         AccountEmails emails = account.emails();
         try {
-            AccountEmails.News since =
-                    emails.refresh(before.map(EmailState::seq).orElse(ModSeq.ZERO));
+            AccountEmails.News since = emails.refresh(before);
             if (isFollowing && account.equals(login.own())) {
                 if (since.mayHaveSettings()) {
                     subscriptions = new GuestSubscriptions(account);
@@ -192,7 +190,9 @@ final class EventSource {
             }
             String suffix = subscriptions.suffix(emails);
             boolean hasNewSuffix = !suffix.equals(suffixes.put(id, suffix));
-            boolean isNew = !emails.state().equals(states.put(id, emails.state()));
+            boolean isNew =
+                    !emails.state().equals(states.put(id, emails.state()))
+                            && !since.hasOnlyUnseen();
             for (String it : types) {
                 boolean isMailbox = it.equals("Mailbox");
                 if (isNew

@@ -11,7 +11,6 @@ import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.MetaPart;
-import io.culver.model.ModSeq;
 import io.culver.model.PartialMeta;
 import io.culver.model.ThreadId;
 import io.culver.model.email.EmailMailbox;
@@ -83,7 +82,7 @@ final class GrpcEmails implements AccountEmails {
     @Override
     public EmailState state() {
         if (state.isEmpty()) {
-            var _ = refresh(ModSeq.ZERO);
+            var _ = refresh(Optional.empty());
         }
         return state.orElseThrow();
     }
@@ -93,15 +92,17 @@ final class GrpcEmails implements AccountEmails {
     }
 
     @Override
-    public AccountEmails.News refresh(ModSeq since) {
+    public AccountEmails.News refresh(Optional<EmailState> since) {
         var request =
                 EmailStateRequest.newBuilder()
                         .setAccountId(account.id())
-                        .setSince(since.value())
+                        .setSince(since.map(it -> it.seq().value()).orElse(0L))
+                        .setSinceState(since.map(EmailState::toString).orElse(""))
                         .build();
         EmailStateResponse now =
                 call(CallLimits.CALL, it -> it.state(request), EmailStateResponse::getState);
-        return new AccountEmails.News(now.getMayHaveNew(), now.getMayHaveSettings());
+        return new AccountEmails.News(
+                now.getMayHaveNew(), now.getMayHaveSettings(), now.getHasOnlyUnseen());
     }
 
     @Override

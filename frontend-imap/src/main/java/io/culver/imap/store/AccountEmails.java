@@ -5,7 +5,6 @@ import io.culver.model.EmailId;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.MetaPart;
-import io.culver.model.ModSeq;
 import io.culver.model.PartialMeta;
 import io.culver.model.ThreadId;
 import io.culver.model.email.EmailMailbox;
@@ -28,11 +27,16 @@ public interface AccountEmails {
     /** The state of the last result. */
     EmailState state();
 
-    /** Each is false only if there was no such change. */
-    record News(boolean mayHaveEmails, boolean mayHaveSettings) {}
+    /**
+     * Each of the first two is false only if there was no such change.
+     *
+     * @param hasOnlyUnseen true only if the state has changed, but no object, as after a forward
+     *     without a copy
+     */
+    record News(boolean mayHaveEmails, boolean mayHaveSettings, boolean hasOnlyUnseen) {}
 
-    /** Reads the present state, and what has happened after this change. */
-    News refresh(ModSeq since);
+    /** Reads the present state, and what has happened after an earlier one. */
+    News refresh(Optional<EmailState> since);
 
     /** Begins the changes of one call. Later reads include them. */
     EmailChanges change(Optional<String> ifInState);

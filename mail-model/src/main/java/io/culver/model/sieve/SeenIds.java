@@ -46,10 +46,14 @@ public final class SeenIds {
         return new AnnotationName(TOP + key.charAt(0));
     }
 
+    public static boolean areStoredIn(AnnotationName name) {
+        return name.value().startsWith(TOP);
+    }
+
     /** The keys of all ids that have not expired. */
     public static Set<String> keys(Map<AnnotationName, Octets> annotations, Instant now) {
         return annotations.entrySet().stream()
-                .filter(it -> it.getKey().value().startsWith(TOP))
+                .filter(it -> areStoredIn(it.getKey()))
                 .flatMap(it -> read(it.getValue(), now).keySet().stream())
                 .collect(Collectors.toSet());
     }

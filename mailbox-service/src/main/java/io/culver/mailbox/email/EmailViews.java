@@ -19,6 +19,7 @@ import io.culver.model.email.EmailMailbox;
 import io.culver.model.email.EmailRow;
 import io.culver.model.email.EmailState;
 import io.culver.model.email.ObjectChanges;
+import io.culver.model.sieve.SeenIds;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,31 @@ public final class EmailViews {
                                 change -> !change.contents().isEmpty() && !change.isOfForward());
     }
 
+    /** True only if the state has changed, and by nothing that a client can see. */
+    public boolean hasOnlyUnseen(AccountUse use, EmailState since, EmailState upTo) {
+        NamedStates states = states(use);
+        if (since.equals(upTo) || !states.mayHave(since.seq(), upTo.seq(), EmailViews::isUnseen)) {
+            return false;
+        }
+        Predicate<Change> isSeen = it -> !isUnseen(it);
+        if (use.actor() instanceof Actor.Owner) {
+            return !states.mayHave(since.seq(), upTo.seq(), isSeen);
+        }
+        // The numbers of a guest's states leave out changes of rights and names.
+        EmailView now = present(use);
+        return keptView(now, it -> it.state().equals(since))
+                .filter(then -> !states.mayHave(then.account().seq(), now.account().seq(), isSeen))
+                .isPresent();
+    }
+
+    /** All that a forward without a copy writes. */
+    private static boolean isUnseen(Change change) {
+        return change.isOfForward()
+                || change instanceof Change.EmailIdsReserved
+                || (change instanceof Change.MetadataChanged it
+                        && it.values().keySet().stream().allMatch(SeenIds::areStoredIn));
+    }
+
     /**
      * False only if no setting or subscription has changed between these entries, or the user is a
      * guest.
@@ -110,7 +136,7 @@ public final class EmailViews {
     }
 
     private static boolean isSettingOrSubscription(Change change) {
-        return isSetting(change)
+        return (isSetting(change) && !isUnseen(change))
                 || change instanceof Change.Subscribed
                 || change instanceof Change.Unsubscribed;
     }

@@ -14,6 +14,7 @@ import io.culver.model.AccountUse;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.ModSeq;
 import io.culver.model.email.EmailLimits;
 import io.culver.model.email.EmailQuery;
 import io.culver.model.email.EmailRow;
@@ -74,23 +75,19 @@ public final class EmailsGrpcService extends EmailsGrpc.EmailsImplBase {
     public void state(EmailStateRequest request, StreamObserver<EmailStateResponse> response) {
         AccountUse use = access.toChange(request.getAccountId());
         EmailState state = views.state(use);
-        Unary.answer(
-                response,
-                EmailStateResponse.newBuilder()
-                        .setState(state.toString())
-                        .setMayHaveSettings(
-                                request.getSince() == 0
-                                        || views.mayHaveSettings(
-                                                use,
-                                                NumberCodec.modSeq(request.getSince()),
-                                                state.seq()))
-                        .setMayHaveNew(
-                                request.getSince() == 0
-                                        || views.mayHaveNew(
-                                                use,
-                                                NumberCodec.modSeq(request.getSince()),
-                                                state.seq()))
-                        .build());
+        var answer = EmailStateResponse.newBuilder().setState(state.toString());
+        if (request.getSince() == 0) {
+            answer.setMayHaveSettings(true).setMayHaveNew(true);
+        } else {
+            ModSeq since = NumberCodec.modSeq(request.getSince());
+            answer.setMayHaveSettings(views.mayHaveSettings(use, since, state.seq()))
+                    .setMayHaveNew(views.mayHaveNew(use, since, state.seq()));
+        }
+        if (!request.getSinceState().isEmpty()) {
+            EmailState since = EmailState.parse(request.getSinceState());
+            answer.setHasOnlyUnseen(views.hasOnlyUnseen(use, since, state));
+        }
+        Unary.answer(response, answer.build());
     }
 
     @Override
