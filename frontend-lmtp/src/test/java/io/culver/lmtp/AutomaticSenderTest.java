@@ -176,6 +176,29 @@ class AutomaticSenderTest {
         assertTrue(host.messages(ADA, "INBOX").getFirst().contains(text));
     }
 
+    /** The test plays the MTA, which delivers each forward to its address. */
+    @Test
+    void usersOfTwoDomainsWhoForwardToEachOtherKeepTheMessage() throws IOException {
+        String bob = "bob@b.example";
+        host.addAccount(bob, "INBOX");
+        host.setScript(ADA, "redirect \"" + bob + "\";");
+        host.setScript(bob, "redirect \"" + ADA + "\";");
+
+        String sender = forward("bank@example.com", ADA, "From: bank@example.com");
+        assertEquals(ADA, sender);
+        host.deliver(sender, bob, lastText());
+        assertTrue(host.relay.sent.getLast().startsWith(" to " + ADA), "it can cause no bounce");
+        host.deliver("", ADA, lastText());
+
+        assertEquals(2, host.relay.sent.size());
+        assertTrue(host.messages(ADA, "INBOX").getFirst().contains("From: bank@example.com"));
+    }
+
+    private String lastText() {
+        String sent = host.relay.sent.getLast();
+        return sent.substring(sent.indexOf('\n') + 1);
+    }
+
     @Test
     void whatMayBeABounceCausesNoFurtherOne() throws IOException {
         assertEquals("", forward("mailer-daemon@example.net", ADA, "Subject: failure"));

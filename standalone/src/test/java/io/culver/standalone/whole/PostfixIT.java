@@ -183,12 +183,12 @@ class PostfixIT {
                 activate(user, "redirect \"info@example.org\";");
             }
             run("domain suspend example.org");
-            sendToGroup(postfix, "invoice");
+            sendAsStranger(postfix, "info@example.org", "invoice");
             eventually(() -> postfix.logged("status=sent").size() == 2);
             run("domain resume example.org");
             assertEquals(List.of("invoice"), subjects(server));
 
-            sendToGroup(postfix, "order");
+            sendAsStranger(postfix, "info@example.org", "order");
             eventually(() -> postfix.logged("status=sent").size() == 2 + 6);
             run("account quota cy@example.org --storage 1M");
             eventually(() -> postfix.logged("status=sent").size() == 3 + 9 && postfix.isIdle());
@@ -197,18 +197,19 @@ class PostfixIT {
         }
     }
 
-    private static void sendToGroup(Postfix postfix, String subject) throws IOException {
+    private static void sendAsStranger(Postfix postfix, String to, String subject)
+            throws IOException {
         try (LmtpClient stranger = postfix.connect()) {
             stranger.play("C: XCLIENT ADDR=192.0.2.1\nS: 220\nC: HELO mx.example.com\nS: 250");
             byte[] message =
                     ("Subject: " + subject + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
-            assertTrue(stranger.deliver("info@example.org", message).startsWith("250"));
+            assertTrue(stranger.deliver(to, message).startsWith("250"));
         }
     }
 
     /** The sink stands for the next server, which refuses the forward. */
     @Test
-    void theBounceOfAForwardReachesTheUser() throws IOException, InterruptedException {
+    void theBounceOfAForwardReachesTheUserAndNeverLoops() throws IOException, InterruptedException {
         try (var outside = new SmtpSink(0, "8BITMIME");
                 Postfix postfix = page.startPostfix(outside);
                 CulverServer server = page.startCulver(postfix, Map.of())) {
@@ -238,6 +239,17 @@ class PostfixIT {
                     List.of("Undelivered Mail Returned to Sender", "Your mail filter failed"),
                     subjects(server));
             assertEquals(1, postfix.logged("status=bounced").size());
+
+            // The message and its bounce each go round once, and then stay.
+            page.addAccount("bob@example.org");
+            activate(PostfixPage.ADA, "redirect \"bob@example.org\";");
+            activate(
+                    "bob@example.org",
+                    "redirect \"ada@example.org\"; redirect \"gone@example.net\";");
+            sendAsStranger(postfix, PostfixPage.ADA, "round");
+            eventually(() -> postfix.logged("status=sent").size() == 2 + 6 && postfix.isIdle());
+            assertEquals(1, subjects(server).stream().filter("round"::equals).count());
+            assertEquals(2, postfix.logged("status=bounced").size());
         }
     }
 
