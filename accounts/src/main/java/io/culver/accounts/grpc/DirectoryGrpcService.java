@@ -168,10 +168,20 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
                 Grant.newBuilder()
                         .setToken(OctetsCodec.encode(token))
                         .setSeconds((int) Math.ceilDiv(validity.toMillis(), 1000));
-        verified.map(grants.reminders()::seal)
+        verified.flatMap(this::reminderOf)
                 .map(OctetsCodec::encode)
                 .ifPresent(grant::setReminder);
         return grant.build();
+    }
+
+    /** The day's first one stores a key. It only saves a hash, so no login fails for it. */
+    private Optional<Octets> reminderOf(Octets verified) {
+        try {
+            return Optional.of(grants.reminders().seal(verified));
+        } catch (MailException failure) {
+            failure.rethrowUnless(MailError.UNAVAILABLE, MailError.OUTCOME_UNKNOWN);
+            return Optional.empty();
+        }
     }
 
     @Override
