@@ -1,5 +1,6 @@
 package io.culver.http.console.page;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.http.console.frame.Visit;
@@ -94,6 +95,39 @@ class ClusterPageTest {
                         .octets()
                         .toArray();
         return new String(page, StandardCharsets.UTF_8).replaceAll("(<[^>]*>|\\s)+", " ");
+    }
+
+    @Test
+    void aFullStoreIsNotShownAsReady() {
+        var full = new Symptom(Symptom.Kind.FULL, "store", "", 0, Optional.empty(), false);
+        var health =
+                new Health(
+                        Health.Verdict.DEGRADED,
+                        List.of(),
+                        List.of(),
+                        List.of(full),
+                        false,
+                        List.of());
+        String text =
+                textOf(
+                        new ClusterState(
+                                true,
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                new ClusterState.StoreState(
+                                        StoreLayout.Kind.EMBEDDED, true, List.of()),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                health,
+                                Optional.empty(),
+                                Optional.empty()));
+
+        assertTrue(text.contains("but the store takes no new mail"), text);
+        assertFalse(text.contains("ready"), text);
     }
 
     @Test
