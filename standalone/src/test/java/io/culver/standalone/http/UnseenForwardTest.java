@@ -71,10 +71,12 @@ class UnseenForwardTest extends JmapFixture {
     /** With a queue id, so that the filter also remembers the forward. */
     private void forward() throws IOException {
         int before = relay.accepted().size();
-        String message = "Received: by mx id 4dZ9;\r\nMessage-ID: %s\r\nSubject: %s\r\n\r\n";
+        String message =
+                "Received: by mx id 4dZ9;\r\nMessage-ID: %s\r\nSubject: %s\r\n\r\n"
+                        .formatted(ID, WORD);
         try (var mta = new LmtpClient(api.server.lmtp().orElseThrow().address())) {
             mta.greet();
-            byte[] octets = message.formatted(ID, WORD).getBytes(StandardCharsets.US_ASCII);
+            byte[] octets = message.getBytes(StandardCharsets.US_ASCII);
             assertTrue(mta.deliver(ada.name(), octets).startsWith("250"));
         }
         assertEquals(before + 1, relay.accepted().size());
@@ -184,8 +186,10 @@ class UnseenForwardTest extends JmapFixture {
 
     private void subscribe(JmapUser user) throws Exception {
         String type = "PushSubscription";
-        String target = "deviceClientId: 'd', url: '%s/', types: ['Email', 'EmailDelivery'], %s";
-        String id = user.create(type, target.formatted(service.origin(), service.keys()));
+        String target =
+                "deviceClientId: 'd', url: '%s/', types: ['Email', 'EmailDelivery'], %s"
+                        .formatted(service.origin(), service.keys());
+        String id = user.create(type, target);
         JsonNode code = service.decrypt(service.pushes.take()).path("verificationCode");
         assertEquals("", user.update(type, id, "verificationCode: " + code));
     }

@@ -18,6 +18,8 @@ import java.util.Optional;
         text = "Returns since when the store has not responded, or why it takes no mail.")
 public record ShowOutage() implements Operation<ClusterTopic, ShowOutage.Outage> {
     /**
+     * What is wrong with the store.
+     *
      * @param refusal the line of {@code cluster check} for a store that takes no mail
      */
     public record Outage(Optional<Instant> since, Optional<String> refusal) {}
