@@ -76,6 +76,27 @@ class AcceptedMailTest {
         }
     }
 
+    /** The store recognizes a repetition only for minutes, and the MTA tries for days. */
+    @Test
+    void aForwardThatTheRelayDefersIsKeptAsDeletedMailOnce() throws IOException {
+        String queued = "Received: by mx id 4dZ9;\n" + message(100);
+        try (DeliveryHost host = host("", "redirect \"bob@example.net\";")) {
+            host.relay.defers = true;
+            assertTrue(host.offer(EVE, ADA, queued).startsWith("451"));
+            long first = appends(host);
+            host.relay.defers = false;
+            host.deliver(EVE, ADA, queued);
+
+            assertEquals(1, host.relay.sent.size());
+            assertEquals(2, first, "one returns the filter, and one keeps the message");
+            assertEquals(3, appends(host));
+        }
+    }
+
+    private static long appends(DeliveryHost host) {
+        return host.calls.stream().filter(it -> it.startsWith("Append")).count();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

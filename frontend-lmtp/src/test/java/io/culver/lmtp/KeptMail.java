@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.lmtp.relay.AutomaticReply;
 import io.culver.lmtp.relay.Relay;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -14,6 +16,9 @@ import java.util.concurrent.TimeUnit;
 final class KeptMail implements Relay, Relay.Connection {
     /** Envelope and octets of each message. */
     final List<String> sent = new CopyOnWriteArrayList<>();
+
+    /** Whether it defers each message after it has accepted the envelope. */
+    volatile boolean defers;
 
     private final Semaphore forwarded = new Semaphore(0);
 
@@ -35,6 +40,9 @@ final class KeptMail implements Relay, Relay.Connection {
 
     @Override
     public void forward(Forward mail) {
+        if (defers) {
+            throw new MailException(MailError.UNAVAILABLE, "The relay replied: 451");
+        }
         var text = new StringBuilder(mail.sender() + " to " + mail.recipient() + "\n");
         mail.message().read(octets -> text.append(new String(octets, ISO_8859_1)));
         sent.add(text.toString());

@@ -90,9 +90,6 @@ class FilteredDeliveryTest {
     private final List<String> notices = new ArrayList<>();
     private final Steps steps = new Steps();
 
-    /** The id of a message that the MTA repeats. */
-    private Optional<OpId> queued = Optional.empty();
-
     @BeforeEach
     void listen() {
         logged.start();
@@ -264,8 +261,8 @@ class FilteredDeliveryTest {
                         "me+lists@example.org",
                         recipient,
                         "127.0.0.1",
-                        queued.orElseGet(() -> new OpId(UUID.randomUUID())),
-                        queued.isPresent(),
+                        new OpId(UUID.randomUUID()),
+                        false,
                         false,
                         new ShortContent(MAIL.getBytes(StandardCharsets.UTF_8)));
         // Closing the outbox waits for automatic replies.
@@ -394,23 +391,6 @@ class FilteredDeliveryTest {
 
         steps.refused.put("keep as deleted", MailError.INVALID); // by a node of 0.7
         assertEquals(List.of("offer a@example.net", "redirect a@example.net"), deliver(script));
-    }
-
-    @Test
-    void keepsOneCopyWhileTheRelayDefersTheForward() {
-        String script = "redirect \"a@example.net\";";
-        queued = Optional.of(new OpId(UUID.randomUUID()));
-        steps.refused.put("redirect a@example.net", MailError.UNAVAILABLE);
-        assertThrows(RedirectDeferredException.class, () -> deliver(script));
-        assertEquals(List.of("offer a@example.net", "keep as deleted", "remember 1"), steps.done);
-
-        assertThrows(RedirectDeferredException.class, () -> deliver(script));
-        assertEquals(List.of("offer a@example.net"), steps.done);
-
-        steps.refused.clear();
-        assertEquals(
-                List.of("offer a@example.net", "redirect a@example.net", "remember 1"),
-                deliver(script));
     }
 
     /** RFC 5228 §2.10.6 */
