@@ -84,7 +84,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An LMTP server and a mailbox service with a memory store, in the test's own process. */
-final class DeliveryHost implements AutoCloseable {
+public final class DeliveryHost implements AutoCloseable {
     /** Octets that an account may hold. */
     static final int QUOTA = 1024 * 1024;
 
@@ -127,9 +127,11 @@ final class DeliveryHost implements AutoCloseable {
     }
 
     /**
+     * The settings of filters at mail.example.org.
+     *
      * @param before a script for all users, as from a file; empty for none
      */
-    static FilterConfig filters(String before, RedirectSender sender) {
+    public static FilterConfig filters(String before, RedirectSender sender) {
         return filters(before, "", sender, false);
     }
 

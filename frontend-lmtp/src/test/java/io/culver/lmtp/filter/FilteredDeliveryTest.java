@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.culver.lmtp.DeliveryHost;
 import io.culver.lmtp.relay.AutomaticReply;
 import io.culver.lmtp.relay.Outbox;
 import io.culver.lmtp.relay.Relay;
@@ -31,13 +32,10 @@ import io.culver.model.SpecialUse;
 import io.culver.model.Undelivered;
 import io.culver.model.sieve.FilterOffer;
 import io.culver.model.sieve.FilteredAccount;
-import io.culver.sieve.delivery.Environment;
-import io.culver.sieve.delivery.RunLimits;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,19 +66,7 @@ class FilteredDeliveryTest {
     private static final List<String> KEPT = List.of("store INBOX", "notice", "remember 1");
 
     private static final FilterConfig CONFIG =
-            new FilterConfig(
-                    List.of(),
-                    List.of(),
-                    new Environment(
-                            "mail.example.org",
-                            "",
-                            "",
-                            new Environment.Scanners("", 10, ""),
-                            4,
-                            RunLimits.STANDARD),
-                    new RedirectSender.Original(),
-                    false,
-                    ZoneOffset.UTC);
+            DeliveryHost.filters("", new RedirectSender.Original());
 
     private final Set<String> seen = new HashSet<>();
     private final Recipient recipient =
