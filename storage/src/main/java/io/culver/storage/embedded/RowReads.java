@@ -70,14 +70,19 @@ final class RowReads {
         }
         Iterator<byte[]> stored = Collections.emptyIterator();
         if (!others.isEmpty()) {
-            var handles = Collections.nCopies(others.size(), rocks.family(family));
-            stored = guard.read(() -> rocks.db().multiGetAsList(handles, others)).iterator();
+            stored = guard.read(() -> readAll(family, others)).iterator();
         }
         List<Optional<byte[]>> values = new ArrayList<>(keys.size());
         for (Cached it : cached) {
             values.add(it.mayBeOnDisk ? Optional.ofNullable(stored.next()) : it.value);
         }
         return values;
+    }
+
+    /** Only within the guard: outside it, the handle of a family may be closed at any time. */
+    private List<byte[]> readAll(ColumnFamily family, List<byte[]> keys) throws RocksDBException {
+        var handles = Collections.nCopies(keys.size(), rocks.family(family));
+        return rocks.db().multiGetAsList(handles, keys);
     }
 
     /**
