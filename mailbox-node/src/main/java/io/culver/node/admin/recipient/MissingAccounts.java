@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows why the store may lack accounts. Deliveries cause a read once a second at most.
+ * Knows why the store may lack accounts. Deliveries cause its reads once a second at most.
  * Thread-safe.
  */
 public final class MissingAccounts {
@@ -82,7 +82,10 @@ public final class MissingAccounts {
         hasAccount.compareAndSet(before, Optional.of(new Known<>(hasAny, clock.instant())));
     }
 
-    /** For a delivery. Scans only if no account is known, and then for all that wait at once. */
+    /**
+     * For a delivery; one scan serves all that wait. Accounts that were found earlier do not count,
+     * as Cassandra can come back without its volume.
+     */
     List<Wait> waits() {
         if (needsScan()) {
             synchronized (this) {
@@ -95,7 +98,7 @@ public final class MissingAccounts {
     }
 
     private boolean needsScan() {
-        return hasAccount.get().filter(it -> it.value || isRecent(it)).isEmpty();
+        return hasAccount.get().filter(this::isRecent).isEmpty();
     }
 
     List<Wait> waitsAsScanned() {

@@ -80,6 +80,17 @@ class WaitingMailTest extends TaskFixture {
     }
 
     @Test
+    void alsoAtANodeThatHasSeenAccountsBefore() throws IOException {
+        node.user(ADA);
+        assertFalse(waits(node, BOB));
+
+        node("other").run(OPERATOR, new DeleteAccount(new LoginName(ADA), false));
+        clock.advance(Duration.ofSeconds(1));
+
+        assertTrue(waits(node, BOB));
+    }
+
+    @Test
     void forAWeekAndForACatchAllThreeDays() {
         node.user(ADA);
         node.accounts().names().addAlias(new LoginName(ADA), new LoginName("@all.example"));
