@@ -56,11 +56,25 @@ public final class Succession {
     public Optional<String> check() {
         return notes.flatMap(own -> {
             Map<Note, String> read = own.readAsServer();
-            checked = read;
+            Optional<String> other = find(read, Note.ID).flatMap(it -> exchanged(own, it));
+            if (other.isPresent()) {
+                return other;
+            }
+            if (read.containsKey(Note.ID) || id().isEmpty()) { // a new keyspace gets its id last
+                checked = read;
+            }
             return find(read, Note.SUCCESSOR)
                     .map(it -> replaced(own, Name.parse(it)))
                     .or(() -> find(read, Note.HOME).flatMap(it -> moved(own, it)));
         });
+    }
+
+    /** All that the process has in memory is of the store that it has checked before. */
+    private Optional<String> exchanged(StoreNotes own, String id) {
+        return id().filter(before -> !before.equals(id))
+                .map(before ->
+                        "the store %s is another one than at this node's start (%s, now %s): check that its volume is mounted"
+                                .formatted(own.place(), before, id));
     }
 
     private static String replaced(StoreNotes own, Name successor) {

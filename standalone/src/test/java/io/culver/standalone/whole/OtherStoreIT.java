@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.Store;
@@ -62,6 +64,18 @@ class OtherStoreIT {
                 assertNamesBothStores(younger.output());
                 assertTrue(older.isAlive(), older::output);
             }
+        }
+    }
+
+    /** As when Cassandra comes back without its volume, and another node starts. */
+    @Test
+    void aNodeStopsIfItsKeyspaceIsCreatedAnew() throws IOException, InterruptedException {
+        try (CulverProcess running = alone("unmounted").startMailbox(first)) {
+            drop("unmounted");
+            open("unmounted").close();
+
+            assertEquals(1, running.exit(), running::output);
+            assertTrue(running.output().contains("its volume is mounted"), running::output);
         }
     }
 
@@ -124,6 +138,19 @@ class OtherStoreIT {
         try (Store store = open(keyspace)) {
             assertEquals(Optional.empty(), store.marks().succession().check());
             return work.apply(store.marks().succession());
+        }
+    }
+
+    private static void drop(String keyspace) {
+        CassandraNode node = CassandraNode.shared();
+        try (CqlSession session =
+                CqlSession.builder()
+                        .addContactPoint(node.contactPoint())
+                        .withLocalDatacenter(node.datacenter())
+                        .build()) {
+            session.execute(
+                    SimpleStatement.newInstance("DROP KEYSPACE " + keyspace)
+                            .setTimeout(CassandraNode.START_DEADLINE));
         }
     }
 
