@@ -203,7 +203,16 @@ public final class ClusterBackup {
 
     private Beginning begin() throws IOException {
         if (Files.exists(directory)) {
-            throw new BackupException("%s exists already", directory);
+            boolean isUnfinished =
+                    Files.isDirectory(directory)
+                            && StoreIdFile.read(directory).isPresent()
+                            && !Manifest.isIn(directory);
+            throw new BackupException(
+                    "%s exists already%s",
+                    directory,
+                    isUnfinished
+                            ? ", as an unfinished backup: delete it, unless it still runs"
+                            : "");
         }
         Plan plan;
         Recorded recorded;

@@ -221,6 +221,10 @@ class CassandraBackupIT {
                     files.anyMatch(it -> it.toString().matches(".*_\\w+-bti-Data\\.db")));
         }
         refuses("exists already", documented(TAKE));
+        Path manifest = folder.resolve("backup/today/backup.json");
+        Path aside = Files.move(manifest, folder.resolve("backup.json"));
+        refuses("as an unfinished backup", documented(TAKE));
+        Files.move(aside, manifest);
         said = run(documented("sh backup.sh"));
         assertTrue(said.contains("by-hand is whole"), said);
         for (CassandraProcess node : nodes) {
