@@ -166,6 +166,7 @@ class AlertsTest {
     @Test
     void theFirstSignOfMisuseIsNoticed() throws IOException, InterruptedException {
         CulverServer server = closers.add(start("all"));
+        server.administration().orElseThrow().addAccount(new LoginName("ada"), Secret.of("secret"));
         Map<String, Double> before = scrape("all");
         for (int i = 0; i < 22; i++) {
             try (ImapClient client = connect(server)) {

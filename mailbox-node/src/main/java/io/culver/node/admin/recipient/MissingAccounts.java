@@ -101,9 +101,14 @@ public final class MissingAccounts {
         return hasAccount.get().filter(this::isRecent).isEmpty();
     }
 
+    /** Whether the last scan has found no account, and this node has added none since. */
+    boolean foundNone() {
+        return hasAccount.get().filter(it -> !it.value).isPresent();
+    }
+
     List<Wait> waitsAsScanned() {
         List<Wait> all = new ArrayList<>();
-        if (hasAccount.get().filter(it -> !it.value).isPresent()) {
+        if (foundNone()) {
             all.add(new Wait(Reason.NO_ACCOUNT, Optional.empty()));
         }
         restored().ifPresent(it -> all.add(new Wait(Reason.RESTORE, Optional.of(it))));

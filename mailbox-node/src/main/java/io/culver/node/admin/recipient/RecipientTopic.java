@@ -87,7 +87,9 @@ public final class RecipientTopic implements Topic {
     }
 
     private boolean reports(Reason reason) {
-        return reported.stream().anyMatch(it -> it.reason() == reason);
+        return reason == Reason.NO_ACCOUNT
+                ? missing.foundNone() && !sites.servesNoUsers()
+                : reported.stream().anyMatch(it -> it.reason() == reason);
     }
 
     private boolean defers(LoginName address, boolean isCaught, BooleanSupplier isFormer) {
