@@ -39,7 +39,7 @@ public final class LinkTokens {
         while (at < link.length()) {
             // Slashes separate the parts of a path, but not the value of a parameter.
             int end = at > 0 && link.charAt(at - 1) == '=' ? endOfRun(link, at, IN_BASE64) : at;
-            if (endOfRun(link, end, IN_NAME + ".") == end && isOpaque(link, at, end)) {
+            if (isOpaque(link, at, end) && endOfRun(link, end, IN_NAME + ".") == end) {
                 appendDigest(link, at, end, hidden);
                 at = end;
             } else {

@@ -1,10 +1,16 @@
 package io.culver.imap.fuzz;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.culver.imap.netty.FramingFuzz;
+import io.culver.mime.LinkTokens;
 import io.culver.testkit.fuzz.FuzzSeeds;
+import io.culver.testkit.fuzz.SlowInputs;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs every target on its seeds and on mutations of them. */
 class FuzzSeedsTest {
@@ -47,5 +53,14 @@ class FuzzSeedsTest {
     @EnumSource
     void holdsForSeedsAndMutations(Target target) throws IOException {
         FuzzSeeds.run(target.folder, MUTATIONS, target::run);
+    }
+
+    /** Mutations seldom stretch a single sign. */
+    @ParameterizedTest
+    @ValueSource(strings = {".", "-", "=", "/", "%"})
+    void aRunOfOneSignInALinkCostsItsLength(String sign) {
+        SlowInputs.check(
+                sign.getBytes(US_ASCII),
+                it -> assertFalse(LinkTokens.hide(new String(it, US_ASCII)).isEmpty()));
     }
 }
