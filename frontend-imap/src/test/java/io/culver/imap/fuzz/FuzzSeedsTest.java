@@ -8,11 +8,13 @@ import io.culver.mime.LinkTokens;
 import io.culver.testkit.fuzz.FuzzSeeds;
 import io.culver.testkit.fuzz.SlowInputs;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs every target on its seeds and on mutations of them. */
+@Tag("slow")
 class FuzzSeedsTest {
     private static final int MUTATIONS = 300;
 
