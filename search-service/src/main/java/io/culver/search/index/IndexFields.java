@@ -102,6 +102,9 @@ public final class IndexFields {
     /** The term that each piece has. */
     public static final Term ANY_PIECE = new Term(PIECE, "any");
 
+    /** Doc values of a piece: the filter of its {@link Triples}. */
+    public static final String TRIPLES = "triples";
+
     /** Stored: the name of the piece in which the text of this one continues. */
     public static final String NEXT = "next";
 

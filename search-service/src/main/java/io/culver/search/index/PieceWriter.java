@@ -3,6 +3,7 @@ package io.culver.search.index;
 import io.culver.model.EmailId;
 import java.io.IOException;
 import java.util.List;
+import org.apache.lucene.document.BinaryDocValuesField;
 import org.apache.lucene.document.Field.Store;
 import org.apache.lucene.document.StoredField;
 import org.apache.lucene.document.StringField;
@@ -38,6 +39,7 @@ public final class PieceWriter {
                 new StringField(IndexFields.PIECE_OF, IndexFields.id(email.value()), Store.NO));
         document.add(new StringField(IndexFields.PIECE, IndexFields.ANY_PIECE.text(), Store.NO));
         document.add(new StringField(IndexFields.PIECE, reading, Store.NO));
+        document.add(new BinaryDocValuesField(IndexFields.TRIPLES, Triples.filter(piece.texts())));
         if (piece.repeated() > 0) {
             String text = piece.texts().getFirst();
             document.add(new StringField(IndexFields.PIECE, name(piece.number()), Store.NO));

@@ -155,7 +155,7 @@ final class BodyQuery extends Query {
         if (isDecidedByTerms()) {
             return query.build();
         }
-        query.add(new BodyScan(new OctetSearch(new BytesRef(text)), timeout), Occur.FILTER);
+        query.add(new BodyScan(text, timeout), Occur.FILTER);
         return decidedByPair().map(decided -> either(decided, query)).orElseGet(query::build);
     }
 

@@ -1,9 +1,11 @@
 package io.culver.search.query;
 
 import io.culver.search.index.IndexFields;
+import io.culver.search.index.Triples;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.lucene.codecs.StoredFieldsReader;
+import org.apache.lucene.index.BinaryDocValues;
 import org.apache.lucene.index.CodecReader;
 import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.FieldInfo;
@@ -13,14 +15,17 @@ import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.index.QueryTimeout;
 import org.apache.lucene.index.StoredFieldVisitor;
 import org.apache.lucene.search.DocIdSetIterator;
+import org.apache.lucene.util.BytesRef;
 
 /** Messages whose stored body contains a text: reads the body of each candidate. */
 final class BodyScan extends ScanQuery {
     private final OctetSearch needle;
+    private final Triples triples;
 
-    BodyScan(OctetSearch needle, QueryTimeout timeout) {
+    BodyScan(String text, QueryTimeout timeout) {
         super(timeout);
-        this.needle = needle;
+        this.needle = new OctetSearch(new BytesRef(text));
+        this.triples = new Triples(text);
     }
 
     @Override
@@ -57,20 +62,26 @@ final class BodyScan extends ScanQuery {
      */
     private final class PieceSearch {
         private final NumericDocValues ids;
+        private final BinaryDocValues filters;
         private final StoredFieldsReader fields;
         private long matched;
 
         PieceSearch(LeafReaderContext segment, StoredFieldsReader fields) throws IOException {
             this.ids = DocValues.getNumeric(segment.reader(), IndexFields.EMAIL_ID);
+            this.filters = DocValues.getBinary(segment.reader(), IndexFields.TRIPLES);
             this.fields = fields;
         }
 
         boolean matches(int piece) throws IOException {
             long email = ids.advanceExact(piece) ? ids.longValue() : 0;
-            if (email != matched && isIn(fields, piece)) {
+            if (email != matched && mayMatch(piece) && isIn(fields, piece)) {
                 matched = email;
             }
             return email == matched;
+        }
+
+        private boolean mayMatch(int piece) throws IOException {
+            return !filters.advanceExact(piece) || triples.mayBeIn(filters.binaryValue());
         }
     }
 
