@@ -80,6 +80,19 @@ class AttachmentSearchTest {
     }
 
     @Test
+    void findsTextAfterAMillionEmptyRows() throws IOException {
+        byte[] rows =
+                ("name" + "\t\n".repeat(1 << 20) + "numbat").getBytes(StandardCharsets.US_ASCII);
+        byte[] archive = SampleDocuments.zip("a.txt", rows);
+        ModSeq seq =
+                append(
+                        new MailWithAttachments("s", "t")
+                                .attach("application/zip", "a.zip", archive));
+
+        assertEquals(List.of(1L), found(new SearchCriteria.Body("numbat"), seq));
+    }
+
+    @Test
     void aHostileDocumentOnlyLosesItsOwnText() throws IOException {
         String deep = "[".repeat(10_000) + "]".repeat(10_000);
         byte[] nested =

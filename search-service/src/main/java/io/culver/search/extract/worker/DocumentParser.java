@@ -104,6 +104,10 @@ final class DocumentParser {
         var all = new StringBuilder(titled(metadata, shown));
         Hyphenation.eachJoined(
                 shown, charsMax, it -> all.append(all.length() > charsMax ? "" : it));
+        if (text.getBuffer().length() >= charsMax) {
+            // The length shows that the document is long, also if it begins with empty rows.
+            all.repeat(' ', Math.max(0, charsMax - all.length()));
+        }
         return new DocumentText(
                 cut(all.toString()),
                 all.length() > charsMax ? Optional.of(SkipReason.EXPANSION) : skipped);
