@@ -43,7 +43,7 @@
  *
  * <p>A long body is several documents with the message's email id, its <i>pieces</i>. They overlap,
  * so one of them has a usual phrase whole; {@link io.culver.search.query.SpanningScan} finds longer
- * ones.
+ * ones. A piece is read only if it may have the {@link io.culver.search.index.Triples} of the text.
  *
  * <p>Each header line is one term, {@code subject: the quick fox}; {@link
  * io.culver.search.query.TermScan} reads the terms that begin with the searched field's name, and
