@@ -10,30 +10,45 @@ import org.junit.jupiter.api.Test;
 
 /** What {@code serve --check} names before an upgrade. */
 class ChangedDefaultsTest {
+    private static final String DOCUMENTS = "culver.search.attachments";
     private static final FileHandles PLENTY = FileHandles.of(Integer.MAX_VALUE, 2);
     private static final FileHandles FEW = FileHandles.of(1_024, 2);
 
     @Test
     void namesCassandraUnlessItsNodesAreAsked() {
-        Map<String, Object> values = Map.of("culver.store", "cassandra");
+        Map<String, Object> values = Map.of("culver.store", "cassandra", DOCUMENTS, false);
         assertNames("--with-store", ChangedDefaults.of(values, false, PLENTY));
         assertEquals(List.of(), ChangedDefaults.of(values, true, PLENTY));
     }
 
     @Test
     void namesALowLimitOfOpenFilesWhereClientsConnect() {
-        assertNames("admits 231 connections", ChangedDefaults.of(Map.of(), false, FEW));
-        assertEquals(List.of(), ChangedDefaults.of(Map.of("culver.role", "search"), false, FEW));
+        assertNames(
+                "admits 231 connections", ChangedDefaults.of(Map.of(DOCUMENTS, false), false, FEW));
+        assertEquals(
+                List.of(),
+                ChangedDefaults.of(Map.of("culver.role", "search", DOCUMENTS, false), false, FEW));
     }
 
     @Test
     void namesTheSenderOfForwardsUnlessAnotherIsChosen() {
         String relay = "culver.lmtp.relay";
         String key = "culver.sieve.redirect-sender";
-        assertNames(key, ChangedDefaults.of(Map.of(relay, "127.0.0.1:25"), false, PLENTY));
+        assertNames(
+                key,
+                ChangedDefaults.of(Map.of(relay, "127.0.0.1:25", DOCUMENTS, false), false, PLENTY));
         assertEquals(
                 List.of(),
-                ChangedDefaults.of(Map.of(relay, "127.0.0.1:25", key, "sender"), false, PLENTY));
+                ChangedDefaults.of(
+                        Map.of(relay, "127.0.0.1:25", key, "sender", DOCUMENTS, false),
+                        false,
+                        PLENTY));
+    }
+
+    @Test
+    void namesTheWorkersWhereDocumentsAreRead() {
+        assertNames(DOCUMENTS, ChangedDefaults.of(Map.of("culver.role", "search"), false, PLENTY));
+        assertEquals(List.of(), ChangedDefaults.of(Map.of("culver.role", "lmtp"), false, PLENTY));
     }
 
     private static void assertNames(String text, List<String> notes) {
