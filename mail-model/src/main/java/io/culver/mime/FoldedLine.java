@@ -24,8 +24,13 @@ final class FoldedLine {
      * @param length of the text that is folded
      */
     FoldedLine(int length) {
-        line = new StringBuilder(length);
+        line = builderFor(length);
         room = length / 2 + ROOM_LEAST;
+    }
+
+    /** Folding often adds a few characters, for which a full builder would double. */
+    static StringBuilder builderFor(int length) {
+        return new StringBuilder(length + length / 16);
     }
 
     /**

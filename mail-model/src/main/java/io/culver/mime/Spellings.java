@@ -50,7 +50,7 @@ public final class Spellings {
         if (!mayChange(text)) {
             return text;
         }
-        var folded = new StringBuilder(text.length());
+        StringBuilder folded = FoldedLine.builderFor(text.length());
         int last = 0; // the last character that is kept, and no space
         boolean hasSpace = false;
         for (int at = 0; at < text.length(); ) {
