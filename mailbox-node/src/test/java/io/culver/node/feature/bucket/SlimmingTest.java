@@ -15,6 +15,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.node.feature.bucket.move.Mover;
 import io.culver.node.feature.bucket.move.Returner;
 import io.culver.node.feature.bucket.move.Tally;
 import io.culver.node.feature.bucket.read.ObjectReaders;
@@ -22,6 +23,7 @@ import io.culver.storage.codec.SealingKeys;
 import io.culver.testkit.bucket.ObjectFault;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -94,6 +96,19 @@ class SlimmingTest extends MovingNode {
         assertFalse(isSlim(email) || isMarked());
         first.set(ObjectFault.AWAY, 1);
         assertReadable();
+    }
+
+    @Test
+    void aCommandDoesNotSleepThroughTheLeaseOfAnotherNode() {
+        moveOneWithItsWholeMeta();
+        Instant end = clock.instant().plus(node.times().lease());
+        node.records().changeLabel(ACCOUNT, 0, it -> it.withDeletingUntil(end));
+        var tally = new Tally(node.meters());
+
+        new Mover(node, mail, new ObjectReaders(node, (_, _) -> {}).store())
+                .visitNow(ACCOUNT, clock.instant(), tally);
+
+        assertEquals(Optional.of(clock.instant().plusSeconds(2)), tally.waiting());
     }
 
     @Test

@@ -88,7 +88,8 @@ public record ObjectEnvironment(
 
     /** Whether a wait that protects mail is over. */
     public boolean hasPassed(Duration wait, Instant since) {
-        return Clocks.steady(clock).hasPassed(wait, since);
+        // The steady clock would prolong even no wait by some minutes after each outage.
+        return wait.isZero() || Clocks.steady(clock).hasPassed(wait, since);
     }
 
     /**

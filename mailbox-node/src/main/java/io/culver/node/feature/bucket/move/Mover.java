@@ -38,7 +38,7 @@ import java.util.function.Supplier;
  */
 public final class Mover {
     /** How often a command looks whether another node has finished a step. */
-    private static final Duration POLL = Duration.ofSeconds(2);
+    static final Duration POLL = Duration.ofSeconds(2);
 
     private final ObjectEnvironment environment;
     private final MoverPorts ports;

@@ -112,7 +112,8 @@ final class RowDeletion {
         Instant until = now.plus(environment.times().lease());
         Optional<Label> label = takeLease(account, partition, parcel, contents, now);
         if (label.isEmpty()) {
-            visit.waitsUntil(environment.records().label(account, partition).deletingUntil());
+            // Whoever has the lease usually gives it back long before its end.
+            visit.waitsUntil(now.plus(Mover.POLL));
             return;
         }
         List<Content> named =
