@@ -112,10 +112,13 @@ public final class EmbeddedBackup implements StoreBackup {
         }
     }
 
-    /** Who may write where matters only for a missing permission, or in systemd's sandbox. */
+    /** Who may write where matters only if the path is the cause, as in systemd's sandbox. */
     private static String failure(Path directory, IOException e) {
         String reason = reason(e);
-        if (e instanceof AccessDeniedException || reason.contains("Read-only file system")) {
+        if (e instanceof AccessDeniedException
+                || e instanceof NoSuchFileException
+                || reason.endsWith("Not a directory")
+                || reason.contains("Read-only file system")) {
             return "The service, which runs as user %s, cannot write %s: %s; %s"
                     .formatted(System.getProperty("user.name"), directory, reason, WHERE);
         }
