@@ -168,9 +168,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
                 Grant.newBuilder()
                         .setToken(OctetsCodec.encode(token))
                         .setSeconds((int) Math.ceilDiv(validity.toMillis(), 1000));
-        verified.flatMap(this::reminderOf)
-                .map(OctetsCodec::encode)
-                .ifPresent(grant::setReminder);
+        verified.flatMap(this::reminderOf).map(OctetsCodec::encode).ifPresent(grant::setReminder);
         return grant.build();
     }
 
