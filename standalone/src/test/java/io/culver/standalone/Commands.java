@@ -43,6 +43,13 @@ public final class Commands {
         return CulverServer.start(Settings.of(settings));
     }
 
+    /** Starts a server on a restored backup, and opens it for a rehearsal. */
+    public static CulverServer rehearse(Path data) throws IOException {
+        CulverServer server = serve(data);
+        run(0, "cluster", "adopt", "--rehearsal", "--data=" + data);
+        return server;
+    }
+
     @CanIgnoreReturnValue
     public static AccountId addAccount(AdministrationClient client, String login) {
         return client.addAccount(new LoginName(login), Secret.of(PASSWORD));

@@ -299,6 +299,7 @@ class BackupStormIT {
         assertTrue(said.getFirst().endsWith(": " + USERS), said::toString);
         try (CulverServer server = CulverServer.start(Settings.of(ConfigFile.read(config)))) {
             culver("account", "verify", "--all", "--content", "--data=" + data);
+            culver("cluster", "adopt", "--rehearsal", "--data=" + data);
             return Storm.readAll(
                     setting(List.of(server.frontend().orElseThrow().address().orElseThrow())),
                     number);

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The mark of a store that was restored from a backup. The original may still run, so a marked
  * store calls no receiver and no spam filter, runs no task that waited in it, and sweeps nothing.
- * Thread-safe.
+ * It may have access that was revoked since, so it is closed to users and MTAs. Thread-safe.
  */
 public final class StoreCopy {
     /** For operators. */
     public static final String CONSEQUENCE =
-            "sweeping, receivers, spam filter and earlier tasks wait until 'culver cluster adopt' or 'culver account resync --all' declares it the original";
+            "logins and deliveries (but for a rehearsal), sweeping, receivers, spam filter and earlier tasks wait until 'culver cluster adopt' or 'culver account resync --all' declares it the original";
 
     /** How soon a node notices that another one has removed the mark. */
     static final Duration BETWEEN_READS = Duration.ofSeconds(1);
@@ -42,6 +42,8 @@ public final class StoreCopy {
     /** Null before the first read. */
     private volatile @Nullable Known known;
 
+    private volatile boolean isKnownOpen;
+
     private volatile BooleanSupplier isStandby = () -> false;
 
     public StoreCopy(Registry registry, Clock clock) {
@@ -52,14 +54,69 @@ public final class StoreCopy {
 
     /** Marks a store that no node uses yet. */
     public void mark() {
+        Instant now = clock.instant();
+        new RestoreRecord(now, true, soundLastLoss()).writeTo(registry);
         unmark();
         registry.add(
                 new Registry.Row(
                         SECTION,
                         NAME,
-                        Octets.wrap(
-                                clock.instant().toString().getBytes(StandardCharsets.US_ASCII))));
+                        Octets.wrap(now.toString().getBytes(StandardCharsets.US_ASCII))));
         known = null;
+        isKnownOpen = false;
+    }
+
+    private Instant soundLastLoss() {
+        try {
+            return lastLoss().orElse(Instant.EPOCH);
+        } catch (MailException failure) {
+            failure.rethrowUnless(MailError.CORRUPTION);
+            return Instant.EPOCH;
+        }
+    }
+
+    /** Whether users and MTAs must wait. An open store never closes, so it is read only once. */
+    public boolean isClosed() {
+        if (!isKnownOpen) {
+            isKnownOpen = !readClosed();
+        }
+        return !isKnownOpen;
+    }
+
+    private boolean readClosed() {
+        try {
+            return ofThisCopy().filter(RestoreRecord::isClosed).isPresent();
+        } catch (MailException failure) {
+            failure.rethrowUnless(MailError.CORRUPTION);
+            // A damaged file must not keep an original from serving, and a copy can be adopted.
+            return known != null && since().isPresent();
+        }
+    }
+
+    private Optional<RestoreRecord> ofThisCopy() {
+        return registry.find(SECTION, NAME)
+                .map(StoreCopy::time)
+                .flatMap(
+                        since -> RestoreRecord.in(registry).filter(it -> it.since().equals(since)));
+    }
+
+    /** Lets a copy serve users and MTAs. It stays a copy. */
+    public void openForRehearsal() {
+        ofThisCopy()
+                .ifPresent(it ->
+                        new RestoreRecord(it.since(), false, it.lossBefore()).writeTo(registry));
+    }
+
+    /** Whether this is a closed copy or a rehearsal, whose changes count for nothing. */
+    public boolean hasNeverServed() {
+        return ofThisCopy().isPresent();
+    }
+
+    /** The {@link #lastLoss} that the store had in the backup from which it was last restored. */
+    public Instant lossBeforeRestore() {
+        return RestoreRecord.in(registry)
+                .map(RestoreRecord::lossBefore)
+                .orElseGet(this::soundLastLoss);
     }
 
     /**
@@ -122,11 +179,19 @@ public final class StoreCopy {
     }
 
     static Instant time(Registry.Row row) {
+        return time(new String(row.value().toArray(), StandardCharsets.US_ASCII));
+    }
+
+    static Instant time(String text) {
         try {
-            return Instant.parse(new String(row.value().toArray(), StandardCharsets.US_ASCII));
+            return Instant.parse(text);
         } catch (DateTimeParseException _) {
-            throw new MailException(MailError.CORRUPTION, "The record of a restore is damaged");
+            throw damaged();
         }
+    }
+
+    static MailException damaged() {
+        return new MailException(MailError.CORRUPTION, "The record of a restore is damaged");
     }
 
     /** Lets the store count as a copy while its site is not the primary. */

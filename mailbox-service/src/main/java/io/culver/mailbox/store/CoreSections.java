@@ -21,7 +21,7 @@ public final class CoreSections {
                     "store",
                     "a fact",
                     "whether it is a copy, and sweeps; its heartbeat, last backup and restore; fingerprints of keys; complete indexes",
-                    Bound.readByName("11"),
+                    Bound.readByName("12"),
                     Fate.ofInstallation(LOCAL, SKIPPED, Erasure.NAMES_NOBODY));
 
     public static final Section MOVED =

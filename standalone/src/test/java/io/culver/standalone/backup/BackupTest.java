@@ -226,7 +226,7 @@ class BackupTest {
                 "rwx------",
                 PosixFilePermissions.toString(
                         Files.getPosixFilePermissions(restored.resolve("store"))));
-        try (CulverServer server = Commands.serve(restored);
+        try (CulverServer server = Commands.rehearse(restored);
                 ImapClient client = Commands.logIn(server, "ada")) {
             String status =
                     client.command("STATUS INBOX (MESSAGES)")

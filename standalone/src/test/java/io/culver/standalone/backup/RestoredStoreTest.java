@@ -108,6 +108,7 @@ class RestoredStoreTest {
         List<Long> renewed;
         try (CulverServer server = Commands.serve(data);
                 AdministrationClient administration = AdministrationClient.open(data)) {
+            Commands.run(0, "cluster", "adopt", "--rehearsal", "--data=" + data);
             append(3, "new", server);
             Commands.addAccount(administration, "cy");
             renewed = uidValidities(server, "ada", "cy");

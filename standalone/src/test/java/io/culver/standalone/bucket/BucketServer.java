@@ -57,6 +57,12 @@ final class BucketServer implements AutoCloseable {
         server = Commands.serve(data, settings);
     }
 
+    /** Opens a restored backup for a rehearsal. */
+    BucketServer rehearsing() {
+        run("cluster adopt --rehearsal");
+        return this;
+    }
+
     /** Adds the account ada with this mail. */
     void fill(List<byte[]> mail) {
         try (var administration = AdministrationClient.open(data)) {

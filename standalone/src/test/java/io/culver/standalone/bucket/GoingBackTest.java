@@ -67,7 +67,7 @@ class GoingBackTest {
                                     folder.resolve("copy"),
                                     bucket,
                                     Map.of("keep", "0s", "audit", "0s"));
-                    ImapClient client = copy.inbox()) {
+                    ImapClient client = copy.rehearsing().inbox()) {
                 BucketServer.assertMail(List.of(BucketServer.mail(1, 5000)), client);
                 copy.refuses("another copy of this store", "objects move");
                 assertHas("copy of a backup since", copy.run("cluster status").toString());
@@ -88,6 +88,7 @@ class GoingBackTest {
             culver(0, "a", "event list ada --since=20");
         }
         try (CulverServer server = serve("b")) {
+            culver(0, "b", "cluster adopt");
             append(server, 30);
             assertHas("restored to an earlier state", culver(1, "b", "event list ada --since=20"));
         }

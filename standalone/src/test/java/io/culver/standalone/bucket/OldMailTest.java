@@ -370,7 +370,7 @@ class OldMailTest {
             assertEquals("culver-store 8037", format(restored));
             server.run("objects move");
             try (var copy = new BucketServer(restored, bucket, Map.of());
-                    ImapClient client = copy.inbox()) {
+                    ImapClient client = copy.rehearsing().inbox()) {
                 assertMail(FEW, client);
                 copy.refuses("another copy of this store", "objects move");
                 copy.run("objects adopt");

@@ -38,6 +38,7 @@ class EncryptionTest extends EncryptionContract {
             masters.set(List.of(2));
 
             site.restore(folder.resolve("after"));
+            site.must("cluster adopt");
             assertHas(site, "ada", "first");
             assertEquals(Set.of(fingerprint(1), fingerprint(2)), forms(site, ada));
             assertEquals(Set.of(fingerprint(1)), forms(site, bob));

@@ -34,6 +34,11 @@ final class OperatorSteps {
         Path of(Twin twin) {
             return Path.of(path + "-" + twin.site);
         }
+
+        /** Alone in its directory: the model expects a restore to find no later backup. */
+        Path backupOf(Twin twin) {
+            return of(twin).resolve("backup");
+        }
     }
 
     OperatorSteps(HoldWorld world, Officers officers) {
@@ -130,7 +135,7 @@ final class OperatorSteps {
     boolean backUp() {
         Copy backup = copy(_ -> true);
         backups.put(here(), backup);
-        return here().operate(it -> "backup " + backup.of(it));
+        return here().operate(it -> "backup " + backup.backupOf(it));
     }
 
     /**
@@ -142,7 +147,7 @@ final class OperatorSteps {
         Copy backup = Objects.requireNonNull(backups.get(here()));
         Custody custody = here().custody;
         List<Custody.Duty> before = List.copyOf(custody.duties);
-        here().each(twin -> twin.restartBy(it -> it.site.restore(backup.of(it))));
+        here().each(twin -> twin.restartBy(it -> it.site.restore(backup.backupOf(it))));
         backup.tokens.forEach((twin, tokens) -> {
             twin.tokens.clear();
             twin.tokens.putAll(tokens);
@@ -150,6 +155,7 @@ final class OperatorSteps {
         custody.accounts.clear();
         custody.duties.clear();
         custody.accept(backup.custody);
+        assertTrue(run("cluster adopt --rehearsal"));
         world.pass(Duration.ofDays(20));
         assertTrue(run("cluster adopt") && run("objects adopt"));
         world.pass(Duration.ofDays(6));

@@ -311,6 +311,7 @@ class RolledBackTest {
             assertNextIsAbove(phone, other);
         }
         site.restore(backup);
+        site.must("cluster adopt");
         assertRenewed(phone);
         site.close();
         site = new Site(folder.resolve("unpacked"), clock);

@@ -367,7 +367,8 @@ final class SimulatedOperator {
     }
 
     private boolean backUp(Site site) throws IOException {
-        Path directory = newFile();
+        // Alone in its directory: the model expects a restore to find no later backup.
+        Path directory = newFile().resolve("backup");
         return desk.run(
                 site,
                 "backup " + directory,
@@ -378,6 +379,7 @@ final class SimulatedOperator {
         Site site = backup.site();
         desk.story.add("%s: restores %s".formatted(site, backup.directory()));
         site.restore(backup.directory());
+        site.must("cluster adopt --rehearsal");
         site.accounts.clear();
         site.accounts.putAll(backup.accounts());
         desk.inspect(site);

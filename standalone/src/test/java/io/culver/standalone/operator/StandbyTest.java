@@ -408,6 +408,7 @@ class StandbyTest {
         Site rehearsal = open(Clock.systemUTC(), "objects.bucket=", "objects.endpoint=");
         rehearsal.restore(folder.resolve("backup"));
         rehearsal.must("site promote --force");
+        rehearsal.must("cluster adopt --rehearsal");
         assertEquals(Map.of("1", "one"), words(rehearsal, ADA));
         rehearsal.must("cluster adopt");
         assertRefused(rehearsal, "site rescue", "has no link");

@@ -91,6 +91,7 @@ class PastBackupsIT {
                 "restore", site.config(), loader, "--from-cluster=" + clusterOf(backup), backup);
 
         try (CulverProcess _ = site.start()) {
+            site.run("cluster", "adopt");
             PastSite.assertNotFinalized(site.data);
             assertEquals(
                     Files.readAllLines(version.recorded(MESSAGES)),

@@ -132,6 +132,7 @@ class CassandraBackupIT {
                             said));
             try (CulverProcess _ = restored.start()) {
                 run(documented("account verify --all --content", "data/store"));
+                run("./culver cluster adopt");
                 assertEquals(withoutValidity(mail), withoutValidity(restored.mail()));
             }
             refuses(
@@ -303,6 +304,7 @@ class CassandraBackupIT {
             assertTrue(
                     run(documented("account verify --all --content", "data/store"))
                             .contains("fay"));
+            run("./culver cluster adopt --rehearsal");
             assertEquals(withoutValidity(mail), withoutValidity(culver.mail()));
             List<String> restored = culver.mail();
             assertNotEquals(mail, restored);

@@ -11,6 +11,7 @@ import io.culver.node.frame.api.Description;
 import io.culver.node.frame.api.Operation;
 import io.culver.node.frame.api.Output;
 import io.culver.node.frame.api.Right;
+import io.culver.node.frame.api.WrongUsage;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.StoreNotes;
 import io.culver.storage.Succession;
@@ -29,7 +30,7 @@ import java.util.Optional;
         right = Right.SYSTEM,
         atStandby = true,
         text = {
-            "Declares a restored backup the original: webhooks, spam filter and waiting tasks continue.",
+            "Declares a restored backup the original: logins, deliveries, webhooks, spam filter and waiting tasks continue.",
             "Stop the former installation first: its store then takes no more mail. Unlike 'account resync --all', this changes no account."
         })
 public record AdoptStore(
@@ -37,13 +38,24 @@ public record AdoptStore(
                         option = "--stop-former",
                         text =
                                 "Stops the nodes that still use the former store. Not for a rehearsal.")
-                boolean stopFormer)
+                boolean stopFormer,
+        @Argument(
+                        option = "--rehearsal",
+                        text =
+                                "Only opens the copy for logins and deliveries. It stays a copy, which changes nothing outside itself.")
+                boolean rehearsal)
         implements Operation<ClusterTopic, AdoptStore.Adopted> {
     /** 'hold list' has the others. */
     private static final int LISTED = 1_000;
 
+    public AdoptStore {
+        if (stopFormer && rehearsal) {
+            throw new WrongUsage("A rehearsal stops nothing: leave out --stop-former");
+        }
+    }
+
     public AdoptStore() {
-        this(false);
+        this(false, false);
     }
 
     /**
@@ -73,6 +85,10 @@ public record AdoptStore(
     public Adopted run(Call<ClusterTopic> on) {
         StoreCopy copy = on.topic().copy();
         boolean wasCopy = copy.since().isPresent();
+        if (rehearsal) {
+            copy.openForRehearsal();
+            return new Adopted(wasCopy, Optional.empty(), List.of(), Optional.empty());
+        }
         // The former store of a standby's copy may be the primary.
         Optional<FormerStore> former = copy.isHeld() ? Optional.empty() : retireFormer(on.topic());
         if (wasCopy) {
@@ -96,7 +112,7 @@ public record AdoptStore(
                 && topic.layout().get().kind() == StoreLayout.Kind.CASSANDRA) {
             throw new MailException(
                     MailError.CANNOT,
-                    "Mailbox nodes still use the former keyspace %s, and mail that they take would be lost: stop them, or add --stop-former. A rehearsal needs no adoption"
+                    "Mailbox nodes still use the former keyspace %s, and mail that they take would be lost: stop them, or add --stop-former. For a rehearsal, add --rehearsal"
                             .formatted(former.get().place()));
         }
         return former.map(it -> new FormerStore(it.place(), it.isRetired()));
@@ -111,6 +127,10 @@ public record AdoptStore(
 
     @Override
     public void print(Adopted result, Output out) {
+        if (rehearsal && result.wasCopy()) {
+            out.line("this copy is open for a rehearsal");
+            return;
+        }
         out.line(
                 "%s",
                 result.wasCopy()

@@ -34,6 +34,7 @@ final class CopyReport {
     private void report() {
         isPaused = copy.mayLackHolds();
         try {
+            var _ = copy.isClosed(); // so that no user's call has to read it
             copy.since().ifPresent(CopyReport::warn);
         } catch (MailException _) {
             // A damaged row must not keep mail from being served. The metric shows it.

@@ -230,7 +230,7 @@ public final class StandbyTopic implements Topic, RecipientTopic.Sites {
     }
 
     public ServerInterceptor roleCheck() {
-        return new RoleCheck(node.here().site());
+        return new RoleCheck(node.here().site(), core.copy());
     }
 
     /** The only service of the port for the standby. */

@@ -1,0 +1,86 @@
+package io.culver.standalone.backup;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.standalone.Commands;
+import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.server.CulverServer;
+import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.net.LmtpClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A restored store serves the operator's commands, and nobody else until it is opened. */
+@Tag("slow")
+class ClosedStoreTest {
+    private static final Map<String, Object> LMTP =
+            Map.of("culver.lmtp.enabled", true, "culver.lmtp.port", 0);
+
+    @TempDir private Path folder;
+    private Path data = Path.of("");
+
+    @BeforeEach
+    void restore() throws IOException {
+        data = folder.resolve("restored");
+        Path original = folder.resolve("original");
+        try (CulverServer _ = Commands.serve(original);
+                AdministrationClient administration = AdministrationClient.open(original)) {
+            Commands.addAccount(administration, "ada");
+            var _ = administration.backUp(data.resolve("store"));
+        }
+    }
+
+    @Test
+    void defersLoginsAndDeliveriesUntilItIsAdopted() throws IOException {
+        Commands.serve(data).close();
+        try (CulverServer server = Commands.serve(data, LMTP)) {
+            assertTrue(logIn(server).startsWith("NO [UNAVAILABLE]"));
+            assertRecipient(server, "451");
+            assertTrue(run("account list").contains("ada"));
+
+            run("cluster adopt");
+
+            assertTrue(logIn(server).startsWith("OK"));
+            assertRecipient(server, "250");
+        }
+    }
+
+    @Test
+    void aRehearsalIsOpenAndStaysACopy() throws IOException {
+        Commands.rehearse(data).close();
+        try (CulverServer server = Commands.serve(data, LMTP)) {
+            assertTrue(logIn(server).startsWith("OK"));
+            assertRecipient(server, "250");
+            assertTrue(run("cluster status").contains("copy of a backup"));
+        }
+        assertFalse(Files.exists(folder.resolve("original/store/SUCCESSOR")));
+    }
+
+    private String run(String words) {
+        return Commands.output(0, (words + " --data=" + data).split(" "));
+    }
+
+    private static String logIn(CulverServer server) {
+        try (var client =
+                ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow())) {
+            client.read();
+            return client.login("ada", Commands.PASSWORD).status();
+        }
+    }
+
+    private static void assertRecipient(CulverServer server, String reply) throws IOException {
+        try (var mta = new LmtpClient(server.lmtp().orElseThrow().address())) {
+            mta.greet();
+            mta.play(
+                    "C: MAIL FROM:<eve@example.com>\nS: 250\nC: RCPT TO:<ada@example.org>\nS: "
+                            + reply);
+        }
+    }
+}
