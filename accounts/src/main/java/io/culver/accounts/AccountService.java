@@ -35,6 +35,7 @@ import io.culver.accounts.session.PresentCredentials;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.accounts.session.SealedGrantKeys;
 import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.standing.Standings;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.throttle.Throttle;
@@ -148,7 +149,7 @@ public final class AccountService implements AutoCloseable {
                         new AdmissionGrpcService(throttle),
                         new SubmissionGrpcService(throttle, authenticator, logins),
                         directory(node, mail));
-        connect();
+        connect(mail);
     }
 
     private ExternalLogins external(IdentitySources identities) {
@@ -160,7 +161,9 @@ public final class AccountService implements AutoCloseable {
                 recipients::isInheritedAlias);
     }
 
-    private void connect() {
+    private void connect(MailLifecycle mail) {
+        accounts.onCreation(recipients.leavers()::link);
+        recipients.leavers().onChange(mail::standingChanged);
         accounts.onAccessChange(this::accessChanged);
         accounts.names().guard(caches.addresses()::requireFree);
         accounts.names().onLoss((before, _) -> revoked.endCached(before.account()));
@@ -269,7 +272,11 @@ public final class AccountService implements AutoCloseable {
     }
 
     public PresentCredentials presentCredentials() {
-        return new PresentCredentials(store.directory(), credentials, names, recipients.leavers());
+        return new PresentCredentials(store.directory(), credentials, names, standings());
+    }
+
+    public Standings standings() {
+        return recipients.standings();
     }
 
     public RevokedLogins revokedLogins() {

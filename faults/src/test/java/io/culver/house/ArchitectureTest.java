@@ -255,6 +255,7 @@ class ArchitectureTest {
                                 "io.culver.mailbox.peer..",
                                 "io.culver.mailbox.search..",
                                 "io.culver.mailbox.sharing..",
+                                "io.culver.mailbox.standing..",
                                 "io.culver.mailbox.upkeep..",
                                 "io.culver.mailbox.watch..",
                                 "io.culver.mailbox.grpc..",

@@ -29,6 +29,7 @@ import io.culver.mailbox.search.TextScan;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.sharing.SharedListing;
+import io.culver.mailbox.standing.Pauses;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.AccountLives;
 import io.culver.mailbox.upkeep.MailSettings;
@@ -56,6 +57,7 @@ public record MailParts(
         AccountLives lives,
         AccountUidls uidls,
         AclIdentifiers identifiers,
+        Pauses pauses,
         StoredGlobalScripts globalScripts,
         AppendMessages appends,
         NewMailNotices notices,
@@ -74,6 +76,13 @@ public record MailParts(
         var notices = new NewMailNotices(textSearch::advance, node.threads().notices());
         var lives = new AccountLives(owners, store.uidls(), node.random());
         var identifiers = new AclIdentifiers(accounts.store(), accounts.names(), threads);
+        var pauses =
+                new Pauses(
+                        accounts.standings(),
+                        accounts.names(),
+                        accounts.store().sharing(),
+                        owners,
+                        node.clock());
         new MovedAway(accounts.store().registry(), store.accountLog(), lives)
                 .watch(accounts.accounts().deletion());
         return new MailParts(
@@ -84,6 +93,7 @@ public record MailParts(
                 lives,
                 new AccountUidls(store.uidls(), owners),
                 identifiers,
+                pauses,
                 new StoredGlobalScripts(store.indexManifests(), node.clock(), node.random()),
                 new AppendMessages(
                         owners,

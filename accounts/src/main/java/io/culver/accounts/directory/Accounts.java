@@ -53,6 +53,8 @@ public final class Accounts {
     private final List<BiConsumer<DirectoryEntry, Secret>> passwordListeners =
             new CopyOnWriteArrayList<>();
 
+    private volatile Consumer<DirectoryEntry> creationListener = _ -> {};
+
     public Accounts(
             AccountStore store,
             MailLifecycle mail,
@@ -100,6 +102,11 @@ public final class Accounts {
     /** Notifies a listener of changes that this node makes from now on. */
     public void onAccessChange(AccessChange.Listener listener) {
         listeners.add(listener);
+    }
+
+    /** Sets what gets each account that this node creates. It must not fail. */
+    public void onCreation(Consumer<DirectoryEntry> listener) {
+        creationListener = listener;
     }
 
     /** Passes on new passwords that this node sets from now on, each with its account. */
@@ -233,6 +240,7 @@ public final class Accounts {
         try {
             // After a retry, the store may find the entry that this call has added.
             if (directory.add(entry) || names.isOf(entry.login(), account)) {
+                creationListener.accept(entry);
                 return true;
             }
         } catch (MailException refusal) {
@@ -363,9 +371,16 @@ public final class Accounts {
      * with {@code NO_SUCH_ACCOUNT}.
      */
     public void setDisabled(LoginName login, boolean isDisabled) {
+        boolean isChange = names.entry(login).isDisabled() != isDisabled;
         AccountId account = names.change(login, entry -> entry.withDisabled(isDisabled));
-        if (isDisabled) {
-            announce(account, AccessChange.DISABLED);
+        try {
+            if (isDisabled) {
+                announce(account, AccessChange.DISABLED);
+            }
+        } finally {
+            if (isChange) {
+                mail.standingChanged(account);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.culver.accounts.directory;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.limits.DomainLimits;
@@ -231,9 +232,10 @@ public final class Groups {
 
     /**
      * Makes these the only groups of a user. If {@link GroupName#UNKNOWN} is among them, the user
-     * leaves no group. It also stands for those beyond the limit.
+     * leaves no group. It also stands for those beyond the limit. Returns the groups that they had.
      */
-    public void replace(DirectoryEntry user, Set<GroupName> groups) {
+    @CanIgnoreReturnValue
+    public Set<GroupName> replace(DirectoryEntry user, Set<GroupName> groups) {
         Set<GroupName> present = recorded(user.account());
         Set<GroupName> all =
                 new HashSet<>(groups.equals(UNSTATED) ? Set.of(GroupName.UNKNOWN) : groups);
@@ -256,6 +258,14 @@ public final class Groups {
         // In this order, so that no negative right lapses in between.
         next.stream().filter(it -> !present.contains(it)).forEach(it -> add(it, user));
         present.stream().filter(it -> !next.contains(it)).forEach(it -> drop(it, user.account()));
+        return present;
+    }
+
+    /** Removes a user from these groups, unless their source has named all their groups since. */
+    public void dropUnconfirmed(AccountId user, Set<GroupName> unconfirmed) {
+        if (recorded(user).contains(GroupName.UNKNOWN)) {
+            unconfirmed.forEach(it -> drop(it, user));
+        }
     }
 
     private static Stream<GroupName> named(Set<GroupName> groups) {

@@ -79,6 +79,12 @@ public interface MailLifecycle {
         }
     }
 
+    /**
+     * Ends what administrators have confirmed for an account whose user has gone or returned. Does
+     * not fail, as no state of the mail may keep an account from being disabled.
+     */
+    default void standingChanged(AccountId account) {}
+
     /** Whether the account has been, or is being, moved to another installation. */
     default boolean isMoved(AccountId account) {
         return false;

@@ -2,6 +2,7 @@ package io.culver.accounts.directory;
 
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.source.Leavers;
+import io.culver.accounts.standing.Standings;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
@@ -13,6 +14,7 @@ import io.culver.model.MailException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -36,6 +38,7 @@ public final class Recipients {
     private final Routes routes;
     private final SenderRule senderRule;
     private final Leavers leavers;
+    private final Standings standings;
     private volatile Doubt doubt = (_, _, _) -> false;
 
     /** What decides about an address besides the accounts. */
@@ -76,9 +79,10 @@ public final class Recipients {
         this.accounts = accounts;
         this.forms = forms;
         this.sources = sources;
-        this.leavers = new Leavers(sources, store.registry(), clock);
+        this.leavers = new Leavers(sources, store, clock);
+        this.standings = new Standings(directory, leavers, routes::isSuspended);
         this.lookups = new RecipientLookups(clock);
-        this.senderRule = new SenderRule(this, routes::isSuspended);
+        this.senderRule = new SenderRule(this);
     }
 
     Optional<DirectoryEntry> entryOf(Recipient holder) {
@@ -94,6 +98,10 @@ public final class Recipients {
 
     public Leavers leavers() {
         return leavers;
+    }
+
+    public Standings standings() {
+        return standings;
     }
 
     public SenderRule senderRule() {
@@ -259,7 +267,10 @@ public final class Recipients {
         if (known.isPresent() || deleted.containsAny(forms.of(login))) {
             return known;
         }
+        // If the directory fails now, the mail waits, and no account is left without its link.
+        Set<IdentitySources.Entry> person = sources.passwords().entries(Set.of(login));
         DirectoryEntry entry = accounts.findOrAdd(login);
+        leavers.link(entry.account(), person);
         log.atInfo()
                 .addKeyValue("user", login)
                 .addKeyValue("account", entry.account())

@@ -1,5 +1,6 @@
 package io.culver.accounts.directory;
 
+import io.culver.accounts.standing.Standing;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Who may send under which address, through the MTA and by JMAP: the account that has the address,
@@ -16,12 +16,11 @@ import java.util.function.Predicate;
  */
 public final class SenderRule {
     private final Recipients recipients;
-    private final Predicate<LoginName> isSuspended;
+
     private volatile Function<AccountId, List<DirectoryEntry>> delegates = _ -> List.of();
 
-    SenderRule(Recipients recipients, Predicate<LoginName> isSuspended) {
+    SenderRule(Recipients recipients) {
         this.recipients = recipients;
-        this.isSuspended = isSuspended;
     }
 
     /** Sets what finds the users whom an account lets send under its addresses. */
@@ -59,9 +58,7 @@ public final class SenderRule {
 
     /** Nothing ends a login at the MTA, so each message is checked. */
     private boolean maySend(DirectoryEntry user) {
-        return !user.isDisabled()
-                && !isSuspended.test(user.login())
-                && !recipients.leavers().includeForCertain(user);
+        return recipients.standings().of(user) == Standing.GOOD;
     }
 
     /** In any case, but not with letters that only become the user's when a name is normalized. */

@@ -104,10 +104,8 @@ public final class ExternalLogins {
         if (entry.isDisabled()) {
             return entry; // the login fails, and must not link the account
         }
-        if (!entry.hasPassword()
-                && user.entry().filter(it -> !leavers.isOwnEntry(entry, it)).isPresent()) {
-            throw refusal(
-                    "The account belongs to an earlier LDAP entry with this name; see 'account relink'");
+        if (!entry.hasPassword()) {
+            user.entry().ifPresent(it -> requireOwnEntry(entry, it));
         }
         BooleanSupplier isInherited = () -> isInheritedAlias.test(entry, user.login());
         if (user.subject()
@@ -115,8 +113,17 @@ public final class ExternalLogins {
                 .isPresent()) {
             throw SignOnRefusal.EARLIER_USER.because("see 'account relink'");
         }
-        user.groups().ifPresent(it -> accounts.groups().replace(entry, it));
+        user.groups().ifPresent(it -> leavers.groups().take(entry, it));
         return entry;
+    }
+
+    private void requireOwnEntry(DirectoryEntry user, String id) {
+        if (!leavers.isOwnEntry(user, id)) {
+            throw refusal(
+                    id.isEmpty()
+                            ? "The account is linked, and the LDAP entry has no id; let culver.ldap.bind-dn read it"
+                            : "The account belongs to an earlier LDAP entry with this name; see 'account relink'");
+        }
     }
 
     private DirectoryEntry account(ExternalUser user) {

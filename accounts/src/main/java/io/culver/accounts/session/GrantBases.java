@@ -67,7 +67,7 @@ final class GrantBases {
         PresentCredentials.Found own = read(grant.account(), grant.user(), since);
         PresentCredentials.Found user = acting.map(it -> read(it, basis.user(), since)).orElse(own);
         boolean mayUse =
-                own.mayLogIn()
+                own.isOpen()
                         && (acting.isEmpty()
                                 || user.ids().contains(ExtraCredential.ActsForOthers.ID));
         return mayUse && user.bear(basis)

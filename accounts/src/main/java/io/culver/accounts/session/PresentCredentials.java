@@ -6,7 +6,8 @@ import io.culver.accounts.credential.AppPasswords;
 import io.culver.accounts.credential.CredentialRepository;
 import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.password.Passwords;
-import io.culver.accounts.source.Leavers;
+import io.culver.accounts.standing.Standing;
+import io.culver.accounts.standing.Standings;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
@@ -25,34 +26,40 @@ public record PresentCredentials(
         AccountDirectory directory,
         CredentialRepository credentials,
         LoginsByAccountId names,
-        Leavers leavers) {
+        Standings standings) {
     /**
      * The credentials of one account, without their secrets.
      *
+     * @param isOpen see {@link Standings#isOpen}
      * @param password its mark; absent if an earlier version has renamed the account, so that its
      *     id does not find it
      * @param ids of those besides the password
-     * @param hasLeft see {@link Leavers}
+     * @param lacksEntry whether LDAP should have the user, and does not
      */
     public record Found(
-            boolean mayLogIn,
+            Standing standing,
+            boolean isOpen,
             Optional<String> password,
             String secondFactor,
             Set<String> ids,
-            boolean hasLeft) {
+            boolean lacksEntry) {
+        public boolean mayLogIn() {
+            return standing == Standing.GOOD;
+        }
+
         /** Whether a login may continue. Removing a second factor ends none. */
         public boolean bear(LoginBasis basis) {
             if (basis.credential().startsWith(AppPasswords.ID_PREFIX)) {
-                return mayLogIn && !hasLeft && ids.contains(basis.credential());
+                return mayLogIn() && !lacksEntry && ids.contains(basis.credential());
             }
-            if (hasLeft && basis.credential().equals(Identity.PASSWORD)) {
+            if (lacksEntry && basis.credential().equals(Identity.PASSWORD)) {
                 return false;
             }
             boolean isSame =
                     password.map(basis.password()::equals).orElse(true)
                             && (secondFactor.isEmpty()
                                     || secondFactor.equals(basis.secondFactor()));
-            return mayLogIn && (basis.password().isEmpty() || isSame);
+            return mayLogIn() && (basis.password().isEmpty() || isSame);
         }
 
         /**
@@ -76,16 +83,16 @@ public record PresentCredentials(
         Optional<DirectoryEntry> entry =
                 entry(account, name)
                         .or(() -> names.find(account).flatMap(it -> entry(account, it.current())));
-        boolean mayLogIn =
-                entry.map(it -> !it.isDisabled())
-                        .orElseGet(() -> directory.findDeletion(account).isEmpty());
+        Standing standing =
+                entry.map(standings::of).orElseGet(() -> standings.withoutEntry(account));
         List<ExtraCredential> own = credentials.list(account);
         return new Found(
-                mayLogIn,
+                standing,
+                entry.map(standings::isOpen).orElse(standing == Standing.GOOD),
                 entry.map(it -> Passwords.markOf(it.hash())),
                 LoginBasis.secondFactorIn(own),
                 own.stream().map(ExtraCredential::id).collect(Collectors.toUnmodifiableSet()),
-                entry.filter(leavers::include).isPresent());
+                entry.filter(standings.leavers()::include).isPresent());
     }
 
     private Optional<DirectoryEntry> entry(AccountId account, LoginName name) {

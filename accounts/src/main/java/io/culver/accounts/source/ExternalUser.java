@@ -15,7 +15,8 @@ import java.util.Set;
  * @param groups all groups that they are in; empty if the other system does not decide about
  *     groups. {@link GroupName#UNKNOWN} stands for those that it has left out
  * @param authenticated when the user last proved who they are, if an ID token has that time
- * @param entry the id of their LDAP entry, which no later entry gets
+ * @param entry the id of their LDAP entry, which no later entry gets; an empty text if it is
+ *     withheld
  * @param subject the same at an OpenID provider
  */
 public record ExternalUser(

@@ -1,5 +1,6 @@
 package io.culver.accounts.source;
 
+import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.probe.SickNeighbour;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The systems that authenticate users beside the account directory.
@@ -25,6 +27,21 @@ public record IdentitySources(
         methods = Map.copyOf(methods);
     }
 
+    /**
+     * What a directory has on a person.
+     *
+     * @param id which no later entry gets; an empty text if it has none
+     * @param groups as {@link ExternalUser#groups}
+     */
+    public record Entry(String id, Optional<Set<GroupName>> groups) {
+        static Set<String> idsOf(Set<Entry> entries) {
+            return entries.stream()
+                    .map(Entry::id)
+                    .filter(it -> !it.isEmpty())
+                    .collect(Collectors.toSet());
+        }
+    }
+
     /** A directory that knows the passwords of its users. */
     @FunctionalInterface
     public interface Passwords {
@@ -34,12 +51,14 @@ public record IdentitySources(
          */
         Optional<ExternalUser> verify(LoginName user, Secret password);
 
-        /**
-         * The ids of the entries with these names; an empty text for one without an id. Fails with
-         * {@code UNAVAILABLE}.
-         */
-        default Set<String> entries(Set<LoginName> names) {
+        /** The entries with these names. Fails with {@code UNAVAILABLE}. */
+        default Set<Entry> entries(Set<LoginName> names) {
             return Set.of();
+        }
+
+        /** Otherwise, {@link #entries} means nothing. */
+        default boolean hasEntries() {
+            return hasAllUsers();
         }
 
         /**
@@ -55,7 +74,7 @@ public record IdentitySources(
             return List.of();
         }
 
-        /** Otherwise, {@link #entries} means nothing. */
+        /** Whether each account without a password is meant to have an entry. */
         default boolean hasAllUsers() {
             return false;
         }

@@ -2,27 +2,35 @@ package io.culver.accounts.source;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.culver.accounts.directory.Groups;
+import io.culver.accounts.source.IdentitySources.Entry;
+import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountSections;
+import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
+import io.culver.model.GroupName;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.time.Clocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the people whose password the LDAP directory decides, and whom it no longer has. Their
- * credentials are refused, but never deleted, as a wrong filter also finds nobody. While the
- * directory is away, its last answers hold. Thread-safe.
+ * Follows what the LDAP directory has on the people whose password it decides: whether they are
+ * still there, and in which groups. The credentials of those who have left are refused, but never
+ * deleted, as a wrong filter also finds nobody. While the directory is away, its last answers hold.
+ * Thread-safe.
  */
 public final class Leavers {
     private static final Logger log = LoggerFactory.getLogger(Leavers.class);
@@ -33,60 +41,191 @@ public final class Leavers {
      */
     public static final Duration KEPT = Duration.ofMinutes(1);
 
+    /** While the directory repeats its answer, the store is compared with it only this often. */
+    private static final Duration COMPARED = Duration.ofMinutes(10);
+
     private static final int ACCOUNTS = 100_000;
 
-    private record Answer(boolean hasLeft, Instant expires) {}
+    private enum Presence {
+        PRESENT,
+        /** The account has no entry, and was never linked to one. */
+        UNLISTED,
+        /** The entries to which the account is linked are gone. */
+        GONE
+    }
+
+    /**
+     * @param entries empty if the directory was away
+     */
+    private record Answer(
+            Presence presence, Optional<Set<Entry>> entries, Instant asked, Instant compared) {}
 
     private final IdentitySources sources;
+    private final AccountDirectory directory;
     private final Registry registry;
     private final LinkedEntries links;
+    private final SourceGroups groups;
     private final Clock clock;
     private final Cache<AccountId, Answer> answers =
             Caffeine.newBuilder().maximumSize(ACCOUNTS).executor(Runnable::run).build();
     private volatile Instant awayUntil = Instant.MIN;
+    private volatile Consumer<AccountId> listener = _ -> {};
 
-    public Leavers(IdentitySources sources, Registry registry, Clock clock) {
-        this.registry = registry;
+    public Leavers(IdentitySources sources, AccountStore store, Clock clock) {
+        this.directory = store.directory();
+        this.registry = store.registry();
         this.links = new LinkedEntries(registry);
+        this.groups = new SourceGroups(new Groups(store), registry, clock);
         this.sources = sources;
-        this.clock = Clocks.neverBack(clock);
+        this.clock = Clocks.monotonic(clock);
     }
 
+    /** The listener gets each account whose user this node finds to have left or returned. */
+    public void onChange(Consumer<AccountId> other) {
+        listener = other;
+    }
+
+    /** Whether the directory lacks the user, so that their passwords and app passwords fail. */
     public boolean include(DirectoryEntry user) {
-        if (user.hasPassword() || !sources.passwords().hasAllUsers()) {
-            return false;
+        return presence(user) != Presence.PRESENT;
+    }
+
+    /** The same, but not for a user who never had an entry, and may log in by other means. */
+    public boolean includeForCertain(DirectoryEntry user) {
+        return isCertain(presence(user));
+    }
+
+    /** As {@link #includeForCertain}, by the stored answer. */
+    public boolean wasIncludedForCertain(DirectoryEntry user) {
+        return concerns(user) && isCertain(stored(user.account()));
+    }
+
+    private boolean isCertain(Presence presence) {
+        return presence == Presence.GONE
+                || (presence == Presence.UNLISTED && sources.methods().isEmpty());
+    }
+
+    /** Whether the directory decides about this account. */
+    public boolean concerns(DirectoryEntry user) {
+        return !user.hasPassword() && hasDirectory();
+    }
+
+    public boolean hasDirectory() {
+        return sources.passwords().hasEntries();
+    }
+
+    private Presence presence(DirectoryEntry user) {
+        if (!concerns(user)) {
+            return Presence.PRESENT;
         }
         Instant now = clock.instant();
-        Answer known = answers.getIfPresent(user.account());
-        if (known == null || !now.isBefore(known.expires)) {
-            known = new Answer(decide(user), now.plus(KEPT));
-            answers.put(user.account(), known);
-        }
-        return known.hasLeft;
+        Optional<Answer> known = Optional.ofNullable(answers.getIfPresent(user.account()));
+        return known.filter(it -> now.isBefore(it.asked.plus(KEPT)))
+                .orElseGet(() -> renew(user, known, now))
+                .presence;
+    }
+
+    private Answer renew(DirectoryEntry user, Optional<Answer> known, Instant now) {
+        Optional<Set<Entry>> entries = ask(user);
+        Answer next =
+                known.filter(it -> it.presence == Presence.PRESENT && entries.isPresent())
+                        .filter(it ->
+                                it.entries.equals(entries)
+                                        && now.isBefore(it.compared.plus(COMPARED)))
+                        .map(it -> new Answer(it.presence, entries, now, it.compared))
+                        .orElseGet(() -> compare(user, entries, now));
+        answers.put(user.account(), next);
+        return next;
     }
 
     /**
      * The answer is stored, so that it holds on all nodes and after restarts while the directory is
      * away.
      */
-    private boolean decide(DirectoryEntry user) {
-        Registry.Row mark = mark(user.account());
-        Optional<Boolean> answer = ask(user).map(it -> lacksOwnEntry(user.account(), it));
-        try {
-            boolean isMarked = wasRefused(user.account());
-            boolean hasLeft = answer.orElse(isMarked);
-            if (hasLeft && !isMarked && registry.add(mark)) {
-                log.atWarn()
-                        .addKeyValue("user", user.login())
-                        .log(
-                                "User is not in the LDAP directory, and is refused; delete the account before its name is given to another person");
-            } else if (!hasLeft && isMarked) {
-                registry.delete(mark);
-            }
-            return hasLeft;
-        } catch (MailException failure) {
-            return answer.orElseThrow(() -> failure);
+    private Answer compare(DirectoryEntry user, Optional<Set<Entry>> entries, Instant now) {
+        Optional<Presence> found = entries.map(it -> judge(user, it));
+        if (found.isEmpty() || (found.get() != Presence.PRESENT && isOutdated(user))) {
+            return new Answer(stored(user.account()), Optional.empty(), now, now);
         }
+        record(user, found.get() != Presence.PRESENT);
+        return new Answer(found.get(), entries, now, now);
+    }
+
+    /** Nobody leaves because the directory lacks a name that their account no longer has. */
+    private boolean isOutdated(DirectoryEntry user) {
+        return !directory.findQuickly(user.login()).equals(Optional.of(user));
+    }
+
+    private Presence judge(DirectoryEntry user, Set<Entry> entries) {
+        Set<String> ids = Entry.idsOf(entries);
+        Set<String> linked = links.linkOnce(user.account(), () -> ids);
+        List<Entry> own =
+                entries.stream()
+                        .filter(it -> linked.isEmpty() || linked.contains(it.id()))
+                        .toList();
+        if (!own.isEmpty()) {
+            takeGroups(user, own);
+            return Presence.PRESENT;
+        }
+        if (entries.stream().anyMatch(it -> it.id().isEmpty())) {
+            return Presence.PRESENT; // a directory that hides its ids proves nothing
+        }
+        return linked.isEmpty() ? withoutLink() : Presence.GONE;
+    }
+
+    private Presence withoutLink() {
+        return sources.passwords().hasAllUsers() ? Presence.UNLISTED : Presence.PRESENT;
+    }
+
+    private void takeGroups(DirectoryEntry user, List<Entry> own) {
+        List<Set<GroupName>> stated = own.stream().flatMap(it -> it.groups().stream()).toList();
+        if (!stated.isEmpty()) {
+            write(
+                    user,
+                    () ->
+                            groups.take(
+                                    user,
+                                    stated.stream()
+                                            .flatMap(Set::stream)
+                                            .collect(Collectors.toSet())));
+        }
+    }
+
+    private void record(DirectoryEntry user, boolean hasLeft) {
+        Registry.Row mark = mark(user.account());
+        write(
+                user,
+                () -> {
+                    if (hasLeft != wasRefused(user.account())
+                            && (hasLeft ? registry.add(mark) : registry.delete(mark))) {
+                        if (hasLeft) {
+                            log.atWarn()
+                                    .addKeyValue("user", user.login())
+                                    .log(
+                                            "User is not in the LDAP directory, and is refused; delete the account before its name is given to another person");
+                        }
+                        listener.accept(user.account());
+                    }
+                });
+    }
+
+    /** The directory's answer also holds where the store takes no writes, as at a standby. */
+    private static void write(DirectoryEntry user, Runnable change) {
+        try {
+            change.run();
+        } catch (MailException failure) {
+            log.atDebug()
+                    .addKeyValue("account", user.account())
+                    .setCause(failure)
+                    .log("Answer of the LDAP directory not stored; a later one will be");
+        }
+    }
+
+    private Presence stored(AccountId account) {
+        if (!wasRefused(account)) {
+            return Presence.PRESENT;
+        }
+        return links.of(account).isEmpty() ? withoutLink() : Presence.GONE;
     }
 
     private static Registry.Row mark(AccountId account) {
@@ -102,41 +241,60 @@ public final class Leavers {
         return registry.find(mark.section(), mark.name()).isPresent();
     }
 
-    private boolean lacksOwnEntry(AccountId account, Set<String> present) {
-        if (present.isEmpty() || present.contains("")) {
-            return present.isEmpty();
-        }
-        return Collections.disjoint(present, links.linkOnce(account, () -> present));
-    }
-
     /**
      * Whether the person with this LDAP entry is the account's user, and not a later holder of its
      * name.
+     *
+     * @param id empty if the directory has withheld it
      */
     public boolean isOwnEntry(DirectoryEntry user, String id) {
-        return links.linkOnce(user.account(), () -> withEntriesOfAliases(user, id)).contains(id);
+        Set<String> linked = links.linkOnce(user.account(), () -> withEntriesOfAliases(user, id));
+        return linked.isEmpty() || linked.contains(id);
     }
 
     /** Several people can use one account, each under one of its names. */
     private Set<String> withEntriesOfAliases(DirectoryEntry user, String id) {
-        Set<String> ids = new HashSet<>(sources.passwords().entries(user.names()));
+        if (id.isEmpty()) {
+            return Set.of();
+        }
+        Set<String> ids = new HashSet<>(Entry.idsOf(sources.passwords().entries(user.names())));
         ids.add(id);
-        ids.remove("");
-        return ids;
+        return Set.copyOf(ids);
+    }
+
+    /** Links a new account to the entries that have its names, if the directory responds. */
+    public void link(DirectoryEntry user) {
+        if (concerns(user)) {
+            ask(user).ifPresent(it -> write(user, () -> link(user.account(), it)));
+        }
+    }
+
+    /** Links an account to these entries, unless it is linked. */
+    public void link(AccountId account, Set<Entry> entries) {
+        var _ = links.linkOnce(account, () -> Entry.idsOf(entries));
     }
 
     public LinkedSubjects subjects() {
         return new LinkedSubjects(registry);
     }
 
-    /** Gives an account to the people who have its names at its next login. */
+    public SourceGroups groups() {
+        return groups;
+    }
+
+    /** Gives an account to the people who have its names now. */
     public void relink(AccountId account) {
         links.unlink(account);
         subjects().unlink(account);
+        forget(account);
+    }
+
+    /** The next question about this account goes to the directory. */
+    public void forget(AccountId account) {
         answers.invalidate(account);
     }
 
-    private Optional<Set<String>> ask(DirectoryEntry user) {
+    private Optional<Set<Entry>> ask(DirectoryEntry user) {
         if (clock.instant().isBefore(awayUntil)) {
             return Optional.empty();
         }
@@ -146,10 +304,5 @@ public final class Leavers {
             awayUntil = clock.instant().plus(KEPT); // the source has logged it
             return Optional.empty();
         }
-    }
-
-    /** The same if no token or certificate can have logged the user in. */
-    public boolean includeForCertain(DirectoryEntry user) {
-        return sources.methods().isEmpty() && include(user);
     }
 }

@@ -32,7 +32,7 @@ record LinkedEntries(Registry registry) {
             return linked;
         }
         Set<String> ids = present.get();
-        return registry.add(row(account, ids)) ? ids : of(account);
+        return ids.isEmpty() || registry.add(row(account, ids)) ? ids : of(account);
     }
 
     void unlink(AccountId account) {

@@ -179,6 +179,19 @@ public final class AccountSections {
                     Fate.ofAccount(
                             SHIPPED, Fate.Pack.CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
+    public static final Section UNCONFIRMED_GROUPS =
+            new Section(
+                    "unconfirmed-groups HASH",
+                    Section.ACCOUNT_ID,
+                    "the groups that LDAP or the provider has left out, and since when",
+                    new Bound("such accounts of the last day / 1,024", "those of earlier days"),
+                    Fate.ofAccount(
+                            Fate.Standby.LOCAL,
+                            Fate.Pack.STAYS,
+                            IGNORED,
+                            SKIPPED,
+                            Erasure.WITH_MAIL));
+
     public static final Section FORMER =
             new Section(
                     "journal-former-XYZ",
@@ -253,6 +266,7 @@ public final class AccountSections {
                     LEFT,
                     LDAP_ENTRIES,
                     OIDC_SUBJECTS,
+                    UNCONFIRMED_GROUPS,
                     ALIASES_IN,
                     ENDED,
                     DELETED_AT);

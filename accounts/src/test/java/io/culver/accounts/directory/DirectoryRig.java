@@ -82,7 +82,7 @@ public final class DirectoryRig implements AutoCloseable {
                         sources,
                         store.directory(),
                         accounts,
-                        new Leavers(sources, store.registry(), clock),
+                        new Leavers(sources, store, clock),
                         (_, _) -> false);
         var byPassword =
                 new PasswordLogins(

@@ -3,11 +3,13 @@ package io.culver.accounts.source;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.source.IdentitySources.Entry;
+import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
-import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.model.AccountId;
+import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -17,17 +19,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What the directory's answers and its absence mean for a person. */
 class LeaversTest implements IdentitySources.Passwords {
     private final ManualClock clock = new ManualClock();
-    private final Registry registry = MemoryAccountStore.open().registry();
+    private final AccountStore store = MemoryAccountStore.open();
     private Leavers leavers = start();
     private final DirectoryEntry ada =
             new DirectoryEntry(
                     new LoginName("ada"), new AccountId(new UUID(0, 1)), PasswordHash.NONE);
     private String entry = "01";
+    private Optional<Set<GroupName>> groups = Optional.empty();
     private Optional<Boolean> answer = Optional.empty();
 
     @Override
@@ -36,10 +40,10 @@ class LeaversTest implements IdentitySources.Passwords {
     }
 
     @Override
-    public Set<String> entries(Set<LoginName> names) {
+    public Set<Entry> entries(Set<LoginName> names) {
         return answer.orElseThrow(() -> new MailException(MailError.UNAVAILABLE, "away"))
                 ? Set.of()
-                : Set.of(entry);
+                : Set.of(new Entry(entry, groups));
     }
 
     @Override
@@ -48,7 +52,12 @@ class LeaversTest implements IdentitySources.Passwords {
     }
 
     private Leavers start() {
-        return new Leavers(new IdentitySources(Map.of(), this, Optional.empty()), registry, clock);
+        return new Leavers(new IdentitySources(Map.of(), this, Optional.empty()), store, clock);
+    }
+
+    @BeforeEach
+    void addAda() {
+        assertTrue(store.directory().add(ada));
     }
 
     private boolean hasLeftAfter(Optional<Boolean> next) {

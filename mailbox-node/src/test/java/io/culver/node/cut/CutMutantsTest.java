@@ -8,6 +8,7 @@ import io.culver.accounts.AccountService;
 import io.culver.accounts.session.PresentCredentials;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.source.Leavers;
+import io.culver.accounts.standing.Standings;
 import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.memory.MemoryAccountStore;
@@ -143,9 +144,12 @@ class CutMutantsTest {
                                 MemoryAccountStore.open().directory(),
                                 accounts.credentials(),
                                 accounts.names(),
-                                new Leavers(
-                                        IdentitySources.NONE,
-                                        accounts.store().registry(),
-                                        Clock.systemUTC())));
+                                new Standings(
+                                        MemoryAccountStore.open().directory(),
+                                        new Leavers(
+                                                IdentitySources.NONE,
+                                                accounts.store(),
+                                                Clock.systemUTC()),
+                                        _ -> false)));
     }
 }

@@ -72,8 +72,10 @@ final class MetadataDecisions {
             throw new MailException(
                     MailError.PERMISSION_DENIED, "Users cannot set this annotation");
         }
-        if (requested.size() == 1 && requested.containsKey(SkipMark.NAME)) {
-            // Also if the user's own annotations have taken all room. No front end can send it.
+        if (requested.size() == 1
+                && (requested.containsKey(SkipMark.NAME)
+                        || requested.containsKey(Confirmations.NAME))) {
+            // Also if the user's own annotations have taken all room. No front end can send them.
             return new Decision.Write(
                     new Change.MetadataChanged(Optional.empty(), requested, Optional.empty()));
         }

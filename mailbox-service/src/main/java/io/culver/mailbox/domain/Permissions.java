@@ -203,7 +203,14 @@ public final class Permissions {
     /** The annotations of the account itself, which are the owner's. */
     public Annotations annotationsOfAccount() {
         return switch (actor) {
-            case Actor.Owner _ -> state.annotations().with(Map.of(SkipMark.NAME, Optional.empty()));
+            case Actor.Owner _ ->
+                    state.annotations()
+                            .with(
+                                    Map.of(
+                                            SkipMark.NAME,
+                                            Optional.empty(),
+                                            Confirmations.NAME,
+                                            Optional.empty()));
             case Actor.Guest _ -> throw denied();
         };
     }

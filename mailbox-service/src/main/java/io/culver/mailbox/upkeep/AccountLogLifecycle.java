@@ -1,7 +1,9 @@
 package io.culver.mailbox.upkeep;
 
 import io.culver.accounts.directory.MailLifecycle;
+import io.culver.mailbox.domain.Confirmations;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.AccountLog;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /** Creates, closes and removes the logs of accounts that are added and deleted. */
 public final class AccountLogLifecycle implements MailLifecycle {
@@ -140,6 +143,28 @@ public final class AccountLogLifecycle implements MailLifecycle {
     @Override
     public void open(AccountId account) {
         owners.statuses().open(account);
+    }
+
+    @Override
+    public void standingChanged(AccountId account) {
+        try {
+            AccountOwner owner = owners.owner(account);
+            if (Confirmations.concern(owner.currentOutline())) {
+                owner.executeTogether(
+                        "standing", it -> it.add(Confirmations.none(it.state()).request()));
+            }
+        } catch (MailException failure) {
+            log(account, failure);
+        }
+    }
+
+    private static void log(AccountId account, MailException failure) {
+        LoggerFactory.getLogger(AccountLogLifecycle.class)
+                .atInfo()
+                .addKeyValue("account", account)
+                .addKeyValue("reason", failure.getMessage())
+                .log(
+                        "The account's log has not taken its new standing; its shares follow within ten minutes");
     }
 
     @Override

@@ -56,9 +56,7 @@ final class Identities {
                 directory.isEmpty() ? IdentitySources.NONE.passwords() : directory.get();
         return new IdentitySources(
                 methods(settings, clock, closers),
-                ldap.hasAllUsers()
-                        ? passwords
-                        : (user, password) -> passwords.verify(user, password),
+                passwords,
                 directory.filter(_ -> ldap.addAccounts()).map(IdentitySources.Users.class::cast));
     }
 
@@ -177,6 +175,7 @@ final class Identities {
                             words(ldap.idAttributes()),
                             ldap.addAccounts(),
                             new NameForms(settings.accounts().checkedDomain())),
+                    ldap.hasAllUsers(),
                     clock,
                     time -> LockSupport.parkNanos(time.toNanos()));
         } catch (IllegalArgumentException wrong) {

@@ -65,6 +65,7 @@ public final class LdapPasswords
                     ResultCode.UNWILLING_TO_PERFORM);
 
     private final LdapConfig config;
+    private final boolean hasAllUsers;
     private final DN nobody;
     private final LDAPConnectionPool searches;
     private final LDAPConnectionPool binds;
@@ -83,7 +84,14 @@ public final class LdapPasswords
      * @throws IllegalArgumentException if a setting cannot be used
      */
     public LdapPasswords(LdapConfig config, Clock clock, Consumer<Duration> pause) {
+        this(config, true, clock, pause);
+    }
+
+    /** The same for a directory that may lack users on purpose. */
+    public LdapPasswords(
+            LdapConfig config, boolean hasAllUsers, Clock clock, Consumer<Duration> pause) {
         this.config = config;
+        this.hasAllUsers = hasAllUsers;
         this.clock = Clocks.monotonic(clock);
         this.pause = pause;
         slowCalls = new SlowCalls(clock);
@@ -144,6 +152,11 @@ public final class LdapPasswords
 
     @Override
     public boolean hasAllUsers() {
+        return hasAllUsers;
+    }
+
+    @Override
+    public boolean hasEntries() {
         return true;
     }
 
@@ -152,7 +165,7 @@ public final class LdapPasswords
      * name.
      */
     @Override
-    public Set<String> entries(Set<LoginName> names) {
+    public Set<IdentitySources.Entry> entries(Set<LoginName> names) {
         try {
             List<Filter> ways = new ArrayList<>();
             Filter anyUser =
@@ -169,12 +182,14 @@ public final class LdapPasswords
                             config.base(),
                             SearchScope.SUB,
                             Filter.createORFilter(ways),
-                            attributes(config.nameAttribute()));
+                            attributes(config.nameAttribute(), config.groupsAttribute()));
             request.setTimeLimitSeconds((int) LdapConnections.PATIENCE.toSeconds());
             List<SearchResultEntry> found =
                     Objects.requireNonNull(searches.search(request).getSearchEntries());
             outage.end();
-            return found.stream().map(it -> id(it).orElse("")).collect(Collectors.toSet());
+            return found.stream()
+                    .map(it -> new IdentitySources.Entry(id(it).orElse(""), groups(it)))
+                    .collect(Collectors.toSet());
         } catch (LDAPException e) {
             throw unavailable(e);
         }
@@ -183,7 +198,10 @@ public final class LdapPasswords
     private ExternalUser user(SearchResultEntry entry) {
         return new ExternalUser(
                         login(entry), config.addsAccounts(), Optional.empty(), groups(entry))
-                .withEntry(id(entry));
+                .withEntry(
+                        config.idAttributes().isEmpty()
+                                ? Optional.empty()
+                                : Optional.of(id(entry).orElse("")));
     }
 
     /** In hexadecimal, as that of Active Directory is binary. */

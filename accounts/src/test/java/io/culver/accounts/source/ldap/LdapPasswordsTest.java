@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.unboundid.ldap.sdk.LDAPException;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.source.ExternalUser;
+import io.culver.accounts.source.IdentitySources.Entry;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -310,13 +311,13 @@ class LdapPasswordsTest {
         directory.add("1", "ada");
         directory.add("2", "grace");
         Set<LoginName> ada = Set.of(new LoginName("ada"));
-        assertEquals(Set.of(""), passwords.entries(ada));
+        assertEquals(List.of(""), passwords.entries(ada).stream().map(Entry::id).toList());
         idAttributes = List.of("objectGUID", "entryUUID");
         reconnect(connect("(uid={user})", directory.address("ldap")));
 
         String id = logIn("ada").flatMap(ExternalUser::entry).orElseThrow();
 
-        assertEquals(Set.of(id), passwords.entries(ada));
+        assertEquals(List.of(id), passwords.entries(ada).stream().map(Entry::id).toList());
         assertNotEquals(id, logIn("grace").flatMap(ExternalUser::entry).orElseThrow());
         assertEquals(Set.of(), passwords.entries(Set.of(new LoginName("nobody"))));
     }

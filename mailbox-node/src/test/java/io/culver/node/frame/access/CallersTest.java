@@ -12,6 +12,7 @@ import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.session.PresentCredentials;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.source.Leavers;
+import io.culver.accounts.standing.Standings;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
@@ -56,7 +57,10 @@ class CallersTest {
                             new CredentialRepository(store.credentials()),
                             new LoginsByAccountId(
                                     store.registry(), store.directory(), new NameForms(""), clock),
-                            new Leavers(IdentitySources.NONE, store.registry(), clock)),
+                            new Standings(
+                                    store.directory(),
+                                    new Leavers(IdentitySources.NONE, store, clock),
+                                    _ -> false)),
                     clock,
                     random);
     private final Callers callers =

@@ -1,0 +1,107 @@
+package io.culver.accounts.source;
+
+import io.culver.accounts.directory.Groups;
+import io.culver.accounts.store.AccountSections;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.Registry;
+import io.culver.model.AccountId;
+import io.culver.model.GroupName;
+import io.culver.model.Octets;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Gives users the groups that LDAP or the OpenID provider names. Where that source leaves groups
+ * out, the user stays in the known ones for a day: an outage takes no rights at once, and a
+ * membership that nobody confirms does not last.
+ */
+public record SourceGroups(Groups groups, Registry registry, Clock clock) {
+    /** How long a user stays in a group that their source has left out. */
+    public static final Duration UNCONFIRMED = Duration.ofDays(1);
+
+    private static final int SECTIONS = 1_024;
+    private static final int PAGE = 1_000;
+
+    /** The groups that a user has kept, and when their source first left them out. */
+    private record Kept(Instant since, Set<GroupName> groups) {
+        static Kept parse(Registry.Row row) {
+            List<String> words =
+                    List.of(
+                            new String(row.value().toArray(), StandardCharsets.UTF_8)
+                                    .split(" ", -1));
+            return new Kept(Instant.parse(words.getFirst()), Groups.valid(words.stream().skip(1)));
+        }
+
+        Octets encoded() {
+            String names =
+                    groups.stream().map(GroupName::value).sorted().collect(Collectors.joining(" "));
+            return Octets.wrap((since + " " + names).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** As {@link Groups#replace}. */
+    public void take(DirectoryEntry user, Set<GroupName> stated) {
+        Set<GroupName> before = groups.replace(user, stated);
+        if (stated.contains(GroupName.UNKNOWN)) {
+            Set<GroupName> unconfirmed = new HashSet<>(before);
+            unconfirmed.removeAll(stated);
+            keep(user.account(), unconfirmed);
+        } else if (before.contains(GroupName.UNKNOWN)) {
+            find(user.account()).ifPresent(registry::delete);
+        }
+    }
+
+    private void keep(AccountId user, Set<GroupName> unconfirmed) {
+        Optional<Registry.Row> row = find(user);
+        if (unconfirmed.isEmpty()) {
+            row.ifPresent(registry::delete);
+            return;
+        }
+        Instant since = row.map(it -> Kept.parse(it).since).orElseGet(clock::instant);
+        var next =
+                new Registry.Row(
+                        section(user), user.toString(), new Kept(since, unconfirmed).encoded());
+        if (row.isEmpty()) {
+            registry.add(next);
+        } else if (row.get().equals(next) || registry.replace(row.get(), next.value())) {
+            dropIfDue(next);
+        }
+    }
+
+    /** Ends the memberships that are due, also of users who do not log in at their source. */
+    public void dropDue(Runnable giveWay) {
+        for (int hash = 0; hash < SECTIONS; hash++) {
+            String section = AccountSections.UNCONFIRMED_GROUPS.at(hash).text();
+            List<Registry.Row> page = registry.list(section, "", PAGE);
+            while (!page.isEmpty()) {
+                page.forEach(this::dropIfDue);
+                page = registry.list(section, page.getLast().name(), PAGE);
+            }
+            giveWay.run();
+        }
+    }
+
+    private void dropIfDue(Registry.Row row) {
+        Kept kept = Kept.parse(row);
+        if (!clock.instant().isBefore(kept.since.plus(UNCONFIRMED))) {
+            groups.dropUnconfirmed(new AccountId(UUID.fromString(row.name())), kept.groups);
+            registry.delete(row);
+        }
+    }
+
+    private Optional<Registry.Row> find(AccountId user) {
+        return registry.find(section(user), user.toString());
+    }
+
+    private static String section(AccountId user) {
+        return AccountSections.UNCONFIRMED_GROUPS.of(user).text();
+    }
+}
