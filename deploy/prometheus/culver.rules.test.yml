@@ -74,7 +74,16 @@ tests:
       - {series: 'culver_limit_hits_total{instance="b", limit="overload"}', values: '0+60x10'}
       - {series: 'culver_limit_hits_total{instance="c", limit="hashing-wait"}', values: '0+60x10'}
       - {series: 'imap_limit_hits_total{instance="d", limit="connections"}', values: '0+60x10'}
+      - {series: 'culver_limit_hits_total{instance="e", limit="filter-addresses"}', values: '0x4 1x5'}
     alert_rule_test:
+      - {alertname: CulverFilterSendsToMany, eval_time: 4m, exp_alerts: []}
+      - alertname: CulverFilterSendsToMany
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: e, limit: filter-addresses}
+            exp_annotations:
+              summary: "A user's filter has reached its limit of addresses at e"
+              runbook: docs/integrating/sieve.md#if-a-filter-sends-to-too-many-addresses
       - alertname: CulverLoginsRefused
         eval_time: 10m
         exp_alerts:

@@ -128,6 +128,13 @@ groups:
         annotations:
           summary: "The relay takes no mail from {{ $labels.instance }}"
           runbook: docs/integrating/sieve.md#the-relay
+      - alert: CulverFilterSendsToMany
+        expr: >-
+          increase(culver_limit_hits_total{limit="filter-addresses"}[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A user's filter has reached its limit of addresses at {{ $labels.instance }}"
+          runbook: docs/integrating/sieve.md#if-a-filter-sends-to-too-many-addresses
       - alert: CulverCertificateUnusable
         expr: >-
           imap_certificates_unusable > 0 or culver_services_certificates_unusable > 0

@@ -268,6 +268,10 @@ culver:
     # mailbox nodes check imported scripts.
     actions: 32
     redirects: 4
+    # To how many different addresses the filters of one account may send in an hour, from 1 to 4000. Beyond that,
+    # the message stays in INBOX. Forwards to addresses in the script, forwards to computed addresses, and replies
+    # are counted apart. Scripts for all users are not counted. Mailbox nodes read this key.
+    addresses-per-hour: 200
     # How much work a script may do for one message, in millions of steps. A script that needs more fails.
     million-steps: 100
     # How many MiB of a body `:matches` and `:regex` compare. The comparison takes six times as much memory.

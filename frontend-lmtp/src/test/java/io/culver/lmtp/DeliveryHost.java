@@ -15,6 +15,7 @@ import io.culver.lmtp.store.MailStore;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.NodeEnvironment;
+import io.culver.mailbox.contents.SendingCheck;
 import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.grpc.SearchServiceClient;
 import io.culver.mailbox.peer.Peers;
@@ -320,6 +321,10 @@ public final class DeliveryHost implements AutoCloseable {
 
     void alias(String login, String alias) {
         service.accounts().accounts().names().addAlias(new LoginName(login), new LoginName(alias));
+    }
+
+    void checkSending(SendingCheck check) {
+        service.hooks().onSending(check);
     }
 
     void suspend(String domain) {

@@ -25,6 +25,7 @@ import io.culver.model.Neighbour;
 import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
 import io.culver.model.Undelivered;
+import io.culver.model.sieve.FilterMail;
 import io.culver.model.sieve.FilterOffer;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.testkit.Eventually;
@@ -133,6 +134,11 @@ class FailedLookupTest {
         @Override
         public boolean rememberIfNew(AccountId account, String key, Duration time) {
             return true;
+        }
+
+        @Override
+        public List<FilterMail.Permit> permit(AccountId account, List<FilterMail> mails) {
+            return mails.stream().map(_ -> FilterMail.Permit.GRANTED).toList();
         }
 
         @Override

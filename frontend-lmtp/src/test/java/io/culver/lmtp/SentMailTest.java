@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.lmtp.filter.RedirectSender;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +72,28 @@ class SentMailTest {
             assertTrue(
                     kept.getLast().contains("a redirected one was not delivered"), kept::toString);
         }
+    }
+
+    @Test
+    void sendsNothingWithoutAPermit() throws IOException {
+        var error = new AtomicReference<>(MailError.UNAVAILABLE);
+        DeliveryHost host = host("sender", "redirect \"bob@example.net\";");
+        try (host) {
+            host.checkSending((_, _) -> {
+                throw new MailException(Objects.requireNonNull(error.get()), "No permit");
+            });
+            assertTrue(host.offer("eve@example.com", ADA, "Subject: waits\n\n").startsWith("451"));
+            assertEquals(List.of(), host.messages(ADA, "INBOX"));
+
+            error.set(MailError.CORRUPTION);
+            host.deliver("eve@example.com", ADA, "Subject: stays\n\n");
+            assertTrue(host.messages(ADA, "INBOX").getFirst().contains("stays"));
+
+            error.set(MailError.UNAVAILABLE);
+            host.setScript(ADA, "require \"vacation\"; vacation \"Away\";");
+            host.deliver("eve@example.com", ADA, "To: " + ADA + "\n\n");
+        }
+        assertEquals(List.of(), host.relay.sent);
     }
 
     /** RFC 5436 §2.7 */

@@ -1,10 +1,13 @@
 package io.culver.mailbox;
 
+import io.culver.mailbox.contents.SendingCheck;
 import io.culver.mailbox.owner.LogReceiver;
 import io.culver.mailbox.owner.LogReceiver.Decided;
 import io.culver.model.AccountId;
 import io.culver.model.Undelivered;
+import io.culver.model.sieve.FilterMail;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
@@ -21,6 +24,9 @@ public final class CoreHooks {
     private final List<Predicate<AccountId>> sweepers = new CopyOnWriteArrayList<>();
 
     private volatile BiConsumer<AccountId, Undelivered> undelivered = (_, _) -> {};
+
+    private volatile SendingCheck sending =
+            (_, mails) -> Collections.nCopies(mails.size(), FilterMail.Permit.GRANTED);
 
     CoreHooks() {}
 
@@ -42,6 +48,15 @@ public final class CoreHooks {
 
     void undelivered(AccountId account, Undelivered mail) {
         undelivered.accept(account, mail);
+    }
+
+    /** Sets what decides whether users' scripts may send. */
+    public void onSending(SendingCheck check) {
+        sending = check;
+    }
+
+    List<FilterMail.Permit> permitSending(AccountId account, List<FilterMail> mails) {
+        return sending.permit(account, mails);
     }
 
     /** Adds what can {@linkplain LogReceiver#check refuse} a request. */

@@ -128,6 +128,7 @@ public record MailParts(
                         new FiltersGrpcService(
                                 owners,
                                 hooks::undelivered,
+                                hooks::permitSending,
                                 accounts.recipients().senderRule()::allows,
                                 node.clock()),
                         new MaildropsGrpcService(owners, groups, uidls, node.streaming()),

@@ -230,7 +230,7 @@ final class FilteredDelivery {
         return "redirect " + deliveryId + " " + redirect.address();
     }
 
-    private static String id(Action.Reply reply) {
+    static String id(Action.Reply reply) {
         return "reply " + reply.handle() + " " + reply.to().toLowerCase(Locale.ROOT);
     }
 
@@ -325,13 +325,16 @@ final class FilteredDelivery {
             failed(reject, Kind.SCRIPT, "Rejecting it", conflict);
             return new FilterResult.Accepted();
         }
-        boolean isForMta =
-                reject.isProtocol()
-                        || delivery.sender().isEmpty()
-                        || US_ASCII.newEncoder().canEncode(reject.reason());
-        return !isForMta && succeeds(() -> outgoing.reject(reject, delivery))
+        return isMailed(reject, delivery) && succeeds(() -> outgoing.reject(reject, delivery))
                 ? new FilterResult.Accepted()
                 : new FilterResult.Refused(reject.reason());
+    }
+
+    /** Whether Culver sends the reason itself, and does not leave that to the MTA. */
+    static boolean isMailed(Action.Reject reject, Delivery delivery) {
+        return !reject.isProtocol()
+                && !delivery.sender().isEmpty()
+                && !US_ASCII.newEncoder().canEncode(reject.reason());
     }
 
     private void failed(Action action, Kind kind, String what, RuntimeException failure) {

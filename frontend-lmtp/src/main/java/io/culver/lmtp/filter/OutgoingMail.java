@@ -55,7 +55,13 @@ final class OutgoingMail {
         relay.offer(forward(redirect));
     }
 
+    /** The log has each redirect, also one whose outcome stays unknown. RFC 5228 §10 */
     void redirect(Action.Redirect redirect) {
+        log.atInfo()
+                .addKeyValue(LogFacts.ACCOUNT, mail.recipient().account())
+                .addKeyValue("sender", mail.sender())
+                .addKeyValue("to", redirect.address())
+                .log("Sieve script redirects a message");
         relay.forward(forward(redirect));
     }
 

@@ -164,7 +164,10 @@ public final class SieveFilter implements AutoCloseable {
         var recipient = new RecipientAccount(account, mail.address());
         Delivery delivery = delivery(mail, message, account.mailbox());
         ScriptSequence scripts = forAll.around(account.script());
-        Outcome outcome = decide(mail, account, () -> scripts.run(delivery, recipient, now()));
+        Outcome decided = decide(mail, account, () -> scripts.run(delivery, recipient, now()));
+        Outcome outcome =
+                new PermittedOutcome(mail.recipient().account(), recipient, delivery, store)
+                        .of(decided);
         String id = mail.isQueued() ? mail.id().toString() : "";
         var actions = new RecipientActions(mail, message, store);
         try (Relay.Connection relay = outbox.connection(mail.recipient().account(), leaveSlot)) {

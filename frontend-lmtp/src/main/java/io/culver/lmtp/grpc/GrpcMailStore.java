@@ -17,6 +17,7 @@ import io.culver.model.OpId;
 import io.culver.model.Origin;
 import io.culver.model.SpecialUse;
 import io.culver.model.Undelivered;
+import io.culver.model.sieve.FilterMail;
 import io.culver.model.sieve.FilterOffer;
 import io.culver.proto.FilterCodec;
 import io.culver.proto.FlagCodec;
@@ -34,14 +35,18 @@ import io.culver.proto.mailbox.v1.FiltersGrpc;
 import io.culver.proto.mailbox.v1.FindRecipientRequest;
 import io.culver.proto.mailbox.v1.FindRecipientResponse;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
+import io.culver.proto.mailbox.v1.PermitSendingRequest;
 import io.culver.proto.mailbox.v1.RememberRequest;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.trust.OriginHeader;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -243,6 +248,26 @@ public final class GrpcMailStore implements MailStore {
         } catch (MailException refusal) {
             refusal.rethrowUnless(MailError.ALREADY_EXISTS);
             return false;
+        }
+    }
+
+    @Override
+    public List<FilterMail.Permit> permit(AccountId account, List<FilterMail> mails) {
+        var request = PermitSendingRequest.newBuilder().setAccountId(IdCodec.encode(account));
+        mails.forEach(it -> request.addMailsBuilder().setKind(it.kind().name()).setTo(it.to()));
+        try {
+            return calls
+                    .read(() -> filters(account).permitSending(request.build()))
+                    .getPermitsList()
+                    .stream()
+                    .map(FilterMail.Permit::valueOf)
+                    .toList();
+        } catch (StatusRuntimeException failure) {
+            if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw failure;
+            }
+            // A node of 0.7, during a rolling upgrade.
+            return Collections.nCopies(mails.size(), FilterMail.Permit.GRANTED);
         }
     }
 

@@ -9,6 +9,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
 import io.culver.model.Undelivered;
+import io.culver.model.sieve.FilterMail;
 import io.culver.model.sieve.FilterOffer;
 import java.time.Duration;
 import java.util.List;
@@ -88,6 +89,9 @@ public interface MailStore {
 
     /** The same for one id. Returns false if it is remembered already. */
     boolean rememberIfNew(AccountId account, String key, Duration time);
+
+    /** Returns a permit for each mail of the user's own script, and counts those that it grants. */
+    List<FilterMail.Permit> permit(AccountId account, List<FilterMail> mails);
 
     /** Records that a message was not stored. Never fails. */
     void note(AccountId account, Undelivered mail);

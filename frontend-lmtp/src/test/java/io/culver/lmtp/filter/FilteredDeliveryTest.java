@@ -30,6 +30,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
 import io.culver.model.Undelivered;
+import io.culver.model.sieve.FilterMail;
 import io.culver.model.sieve.FilterOffer;
 import io.culver.model.sieve.FilteredAccount;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -179,6 +180,11 @@ class FilteredDeliveryTest {
         @Override
         public List<String> expand(String address) {
             return List.of();
+        }
+
+        @Override
+        public List<FilterMail.Permit> permit(AccountId account, List<FilterMail> mails) {
+            return mails.stream().map(_ -> FilterMail.Permit.GRANTED).toList();
         }
 
         @Override

@@ -201,7 +201,7 @@ final class CutNode implements AutoCloseable {
                 new ThrottleLimits(Duration.ofMillis(1), Duration.ofMillis(2), 1, 20),
                 usual.passwordRules(),
                 usual.sieve(),
-                new RelaySetting(Optional.of(relay), 100),
+                new RelaySetting(Optional.of(relay), 100, 100),
                 new SiteConfig(
                         network,
                         usual.site().pause(),

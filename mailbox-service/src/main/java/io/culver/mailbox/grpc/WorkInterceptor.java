@@ -84,6 +84,7 @@ public final class WorkInterceptor implements ServerInterceptor {
                             "Changes/Since",
                             "Changes/News",
                             "Filters/Remember",
+                            "Filters/PermitSending",
                             "Filters/NoteUndelivered" ->
                             Job.Kind.SEQUEL;
                     case "Changes/Vanished",

@@ -34,7 +34,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Emails      | primary | frontend-imap | Set EditMailboxes Add
             culver.mailbox.v1.JmapUsers   | primary | frontend-imap | Offers Upload ReadUpload Addresses Submit
             culver.mailbox.v1.JmapUsers   | primary | frontend-imap | Vacation SetVacation Subscriptions SetSubscription
-            culver.mailbox.v1.Filters     | primary | lmtp          | Remember NoteUndelivered
+            culver.mailbox.v1.Filters     | primary | lmtp          | Remember NoteUndelivered PermitSending
             culver.mailbox.v1.Filters     | primary | frontend-imap | MaySendAs
             culver.mailbox.v1.Mailboxes   | primary | frontend-imap lmtp | Create
             culver.mailbox.v1.Mailboxes   | primary | frontend-imap | List Open Status Delete

@@ -1,5 +1,6 @@
 package io.culver.standalone.config;
 
+import io.culver.node.admin.sieve.RelaySetting;
 import io.culver.sieve.SieveLanguage;
 import io.culver.sieve.delivery.RunLimits;
 import io.micronaut.context.annotation.Property;
@@ -22,7 +23,13 @@ public record FilterSettings(
         @Property(name = "culver.sieve.actions") int actions,
         @Property(name = "culver.sieve.million-steps") int millionSteps,
         @Property(name = "culver.sieve.body-mebibytes") int bodyMebibytes,
-        @Property(name = "culver.sieve.time-zone") String timeZone) {
+        @Property(name = "culver.sieve.time-zone") String timeZone,
+        @Property(name = "culver.sieve.addresses-per-hour") int addressesPerHour) {
+    public int checkedAddresses() {
+        return NumberRange.between(
+                1, RelaySetting.ADDRESSES_MAX, "culver.sieve.addresses-per-hour", addressesPerHour);
+    }
+
     /**
      * The zone of dates for which a script names none. Fails with {@link ConfigurationException} if
      * it is unknown. RFC 5260 §4.1

@@ -239,7 +239,10 @@ final class MailboxRole {
                 settings.throttle().limits(),
                 settings.accounts().passwordRules(),
                 settings.filters().language(),
-                new RelaySetting(submissionRelay(), settings.jmap().checkedRecipients()),
+                new RelaySetting(
+                        submissionRelay(),
+                        settings.jmap().checkedRecipients(),
+                        settings.filters().checkedAddresses()),
                 new SitePort(process).config(),
                 settings.console().config(settings.setup().servers()),
                 settings.console().notices(),

@@ -67,7 +67,7 @@ class ConfigFileTest {
                 recipients-per-hour: 7, push-contact: pc}
               pop3: {enabled: true, port: 110, tls-port: 995, uidl-format: "%u", hide-keyword: h, mark-seen: true}
               names: {separator: ".", prefix: INBOX., utf8: false, other-users: user., shared: public, explicit-inbox: false}
-              sieve: {enabled: true, port: 25, before: b, after: a, redirect-sender: r, any-sender: true, notifications: 3, redirects: 9, actions: 10, million-steps: 11, body-mebibytes: 12, spam-header: s, spam-score-max: 7.5, virus-header: v, time-zone: z}
+              sieve: {enabled: true, port: 25, before: b, after: a, redirect-sender: r, any-sender: true, notifications: 3, redirects: 9, actions: 10, million-steps: 11, body-mebibytes: 12, spam-header: s, spam-score-max: 7.5, virus-header: v, time-zone: z, addresses-per-hour: 13}
               auth: {enabled: true, address: au, port: 31, socket: as}
               lookup: {enabled: true, address: lo, port: 32, socket: ls}
               accounts: {default-domain: example.org, password-length: 12, hashing-cores: 3, remember-passwords: 2h}
@@ -329,7 +329,7 @@ class ConfigFileTest {
         assertEquals(new Pop3Settings(true, 110, 995, "%u", "h", true), settings.pop3());
         assertEquals(new SieveSettings(true, 25), settings.sieve());
         assertEquals(
-                new FilterSettings("b", "a", "r", true, 3, "s", 7.5, "v", 9, 10, 11, 12, "z"),
+                new FilterSettings("b", "a", "r", true, 3, "s", 7.5, "v", 9, 10, 11, 12, "z", 13),
                 settings.filters());
     }
 

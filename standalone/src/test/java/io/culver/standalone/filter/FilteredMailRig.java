@@ -47,6 +47,9 @@ abstract class FilteredMailRig {
     static final String FILES =
             "require [\"fileinto\", \"variables\"]; if header :contains \"Subject\" \"old\" { fileinto \"Archive\"; }";
 
+    /** The different addresses to which an account's filters may send in an hour. */
+    static final int LIMIT = 20;
+
     @TempDir static Path data;
     static SmtpSink relay;
     static CulverServer server;
@@ -71,6 +74,8 @@ abstract class FilteredMailRig {
                                 true,
                                 "culver.sieve.port",
                                 0,
+                                "culver.sieve.addresses-per-hour",
+                                LIMIT,
                                 "culver.lmtp.relay",
                                 "127.0.0.1:" + relay.address().getPort()));
         operator = Acting.asOperator(server);

@@ -7,6 +7,7 @@ import io.culver.sieve.SieveLanguage;
 import io.culver.sieve.syntax.Argument;
 import io.culver.sieve.syntax.Call;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Writes texts into scripts, and reads them back. RFC 5228 §2.4.2 */
@@ -67,6 +68,14 @@ final class SieveText {
                     throw invalid("script", error);
                 });
         return script.value();
+    }
+
+    /** Whether a text has this whole address, in any case. */
+    static boolean hasAddress(String text, String address) {
+        String whole = "(?<![\\w.+-])" + Pattern.quote(address) + "(?![\\w.@-])";
+        return Pattern.compile(whole, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS)
+                .matcher(text)
+                .find();
     }
 
     /** All strings of a command or test. */

@@ -55,6 +55,8 @@ public record SieveTopic(
     public static SieveTopic of(
             MailboxService core, AccessTopic access, SieveLanguage language, RelaySetting relay) {
 
+        var counts = new SentCounts(core.accounts().store().registry(), relay);
+        core.hooks().onSending(new SendingPermits(core.mail().owners(), counts, core.node()));
         return new SieveTopic(
                 core.mail().owners(),
                 core.mail().globalScripts(),

@@ -9,6 +9,7 @@ import io.culver.mailbox.contents.ReadContents;
 import io.culver.mailbox.round.Round;
 import io.culver.node.admin.mailbox.MailboxTopic;
 import io.culver.node.admin.sieve.RelaySetting;
+import io.culver.node.admin.sieve.SentCounts;
 import io.culver.node.admin.sieve.VacationNotes;
 import io.culver.node.feature.jmap.grpc.CallingLogin;
 import io.culver.node.feature.jmap.grpc.JmapUsersGrpcService;
@@ -24,7 +25,6 @@ import io.culver.node.feature.jmap.push.RefusalLog;
 import io.culver.node.feature.jmap.push.VapidKey;
 import io.culver.node.feature.jmap.send.EmailSender;
 import io.culver.node.feature.jmap.send.RenamedIdentities;
-import io.culver.node.feature.jmap.send.SentCounts;
 import io.culver.node.feature.webhook.Webhooks;
 import io.culver.node.frame.api.OutsideAddresses;
 import io.culver.node.frame.api.Topic;
@@ -52,7 +52,7 @@ public record JmapTopic(
         NodeEnvironment node = core.node();
         Registry registry = core.accounts().store().registry();
         var uploads = new UploadedBlobs(files, registry, node.clock());
-        var counts = new SentCounts(registry, relay.recipientsPerHour());
+        var counts = new SentCounts(registry, relay);
         NameForms forms = core.accounts().forms();
         var rights = MailboxTopic.sendingRights(core.accounts());
         core.accounts()

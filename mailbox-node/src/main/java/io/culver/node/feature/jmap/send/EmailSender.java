@@ -23,6 +23,7 @@ import io.culver.model.email.SetError;
 import io.culver.model.email.SubmissionRelay;
 import io.culver.model.login.Identity;
 import io.culver.node.admin.sender.SendingRights;
+import io.culver.node.admin.sieve.SentCounts;
 import io.culver.proto.log.AuditLine;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.ByteArrayInputStream;

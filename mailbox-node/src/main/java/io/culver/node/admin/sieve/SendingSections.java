@@ -1,4 +1,4 @@
-package io.culver.node.feature.jmap.send;
+package io.culver.node.admin.sieve;
 
 import static io.culver.storage.catalogue.Fate.Hold.IGNORED;
 import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
@@ -17,7 +17,7 @@ public final class SendingSections {
             new Section(
                     "sent-XYZ",
                     Section.ACCOUNT_ID,
-                    "the count of recipients in the last hour",
+                    "the count of recipients in the last hour, and digests of its filters' addresses",
                     Bound.readByName("N / 4,096"),
                     Fate.ofAccount(LOCAL, CARRIED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
