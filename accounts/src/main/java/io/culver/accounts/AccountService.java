@@ -72,6 +72,7 @@ public final class AccountService implements AutoCloseable {
     private final Grants grants;
     private final Throttle throttle;
     private final IdentitySources.Passwords ldap;
+    private final boolean hasSources;
     private final RevokedLogins revoked;
     private final LoginHistory logins;
     private final LoginsByAccountId names;
@@ -125,6 +126,7 @@ public final class AccountService implements AutoCloseable {
         actingUsers = new ActingUsers(credentials, revoked::revoked);
         ScramLogins scram = scram(config.scram(), node);
         ldap = identities.passwords();
+        hasSources = ldap.hasEntries() || !identities.methods().isEmpty();
         throttle = new Throttle(node.otherNodes(), clock, random, node.meters());
         caches = caches(node);
         recipients = new Recipients(store, accounts, forms, identities, caches, clock);
@@ -347,7 +349,18 @@ public final class AccountService implements AutoCloseable {
                         AccountLimits.KEY_CHECK,
                         AccountLimits.KEY_CHECK,
                         grants::checkKey),
+                new Periodic(
+                        "unconfirmed-groups",
+                        counting,
+                        Duration.ofHours(1),
+                        this::dropUnconfirmedGroups),
                 new Periodic("login-counts", counting, counting, logins::writeCounted));
+    }
+
+    private void dropUnconfirmedGroups() {
+        if (hasSources) {
+            accounts.sourceGroups().dropDue();
+        }
     }
 
     /** The gRPC services for front ends and other nodes. The caller checks who calls them. */

@@ -214,7 +214,7 @@ class NodeArchitectureTest {
     void theMailSideSeesFewClassesOfAccounts() {
         String seen =
                 "(Accounts|AccountNames|AccountDeletion|NewNames|SplitNames|Groups|MailLifecycle"
-                        + "|Grants|Grant|OpenSessions|RevokedLogins|ThrottlePeers"
+                        + "|Grants|Grant|OpenSessions|RevokedLogins|ThrottlePeers|Standings?"
                         + "|AccountStore|AccountDirectory|DirectoryEntry|DirectorySlice|Deletion"
                         + "|HostedDomains|LoginsByAccountId|LoginHistory|Registry|SharingRecords)";
         check(

@@ -40,6 +40,7 @@ import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.IndexFiles;
 import io.culver.mailbox.search.PurgeDelay;
 import io.culver.mailbox.search.TextSearch;
+import io.culver.mailbox.standing.DirectoryReview;
 import io.culver.mailbox.store.Encryption;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.AccountLogLifecycle;
@@ -236,6 +237,9 @@ public final class MailboxService implements AutoCloseable {
                 Round.every(IntentLimits.RENEWAL, "claims", _ -> intents.renewClaims())
                         .firstAfter(IntentLimits.RENEWAL)
                         .urgent());
+        if (accounts.standings().followDirectory()) {
+            rounds.start(new DirectoryReview(accounts.standings(), copy::isHeld).round());
+        }
         for (AccountService.Periodic it : accounts.periodicWork()) {
             rounds.start(
                     Round.every(it.period(), it.name(), _ -> it.work().run())

@@ -45,6 +45,7 @@ public final class Accounts {
     private final AccountNames names;
     private final AccountDeletion deletion;
     private final Groups groups;
+    private final SourceGroups sourceGroups;
     private final Intents intents;
     private final MailLifecycle mail;
     private final Passwords passwords;
@@ -65,6 +66,7 @@ public final class Accounts {
         this.directory = store.directory();
         this.names = new AccountNames(store);
         this.groups = new Groups(store);
+        this.sourceGroups = new SourceGroups(groups, store.registry(), clock);
         this.intents = new Intents(store.registry(), clock, random);
         this.deletion = new AccountDeletion(store, mail, this::announce, intents, clock);
         this.mail = mail;
@@ -97,6 +99,10 @@ public final class Accounts {
     /** The groups that users are in. */
     public Groups groups() {
         return groups;
+    }
+
+    public SourceGroups sourceGroups() {
+        return sourceGroups;
     }
 
     /** Notifies a listener of changes that this node makes from now on. */

@@ -80,6 +80,7 @@ public final class Recipients {
         this.forms = forms;
         this.sources = sources;
         this.leavers = new Leavers(sources, store, clock);
+        leavers.onGroups(accounts.sourceGroups()::take);
         this.standings = new Standings(directory, leavers, routes::isSuspended);
         this.lookups = new RecipientLookups(clock);
         this.senderRule = new SenderRule(this);

@@ -70,7 +70,7 @@ public final class ExternalLogins {
         ExternalUser user = method.verify(credential);
         try {
             Identity identity =
-                    Authenticator.identity(entry(user), credential.method(), user.expires());
+                    Authenticator.identity(entry(user, false), credential.method(), user.expires());
             if (method instanceof CodeFlow) {
                 signOnGuard.accept(identity.account(), user.authenticated());
             }
@@ -90,7 +90,7 @@ public final class ExternalLogins {
                 .distinct()
                 .flatMap(it -> sources.passwords().verify(login, it).stream())
                 .findFirst()
-                .map(this::entry)
+                .map(user -> entry(user, true))
                 .map(entry -> {
                     if (entry.hasPassword()) {
                         throw refusal("The account has a password of its own");
@@ -99,7 +99,7 @@ public final class ExternalLogins {
                 });
     }
 
-    private DirectoryEntry entry(ExternalUser user) {
+    private DirectoryEntry entry(ExternalUser user, boolean byPassword) {
         DirectoryEntry entry = account(user);
         if (entry.isDisabled()) {
             return entry; // the login fails, and must not link the account
@@ -107,13 +107,19 @@ public final class ExternalLogins {
         if (!entry.hasPassword()) {
             user.entry().ifPresent(it -> requireOwnEntry(entry, it));
         }
+        if (!byPassword && leavers.includeForCertain(entry)) {
+            throw SignOnRefusal.DISABLED.because("the LDAP directory no longer has its user");
+        }
+        if (byPassword) {
+            leavers.noteLogin(entry);
+        }
         BooleanSupplier isInherited = () -> isInheritedAlias.test(entry, user.login());
         if (user.subject()
                 .filter(it -> !leavers.subjects().admits(entry.account(), it, isInherited))
                 .isPresent()) {
             throw SignOnRefusal.EARLIER_USER.because("see 'account relink'");
         }
-        user.groups().ifPresent(it -> leavers.groups().take(entry, it));
+        user.groups().ifPresent(it -> accounts.sourceGroups().take(entry, it));
         return entry;
     }
 

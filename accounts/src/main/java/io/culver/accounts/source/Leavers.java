@@ -2,7 +2,6 @@ package io.culver.accounts.source;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.culver.accounts.directory.Groups;
 import io.culver.accounts.source.IdentitySources.Entry;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountSections;
@@ -21,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -64,18 +64,20 @@ public final class Leavers {
     private final AccountDirectory directory;
     private final Registry registry;
     private final LinkedEntries links;
-    private final SourceGroups groups;
+
     private final Clock clock;
     private final Cache<AccountId, Answer> answers =
             Caffeine.newBuilder().maximumSize(ACCOUNTS).executor(Runnable::run).build();
     private volatile Instant awayUntil = Instant.MIN;
     private volatile Consumer<AccountId> listener = _ -> {};
 
+    private volatile BiConsumer<DirectoryEntry, Set<GroupName>> groups = (_, _) -> {};
+
     public Leavers(IdentitySources sources, AccountStore store, Clock clock) {
         this.directory = store.directory();
         this.registry = store.registry();
         this.links = new LinkedEntries(registry);
-        this.groups = new SourceGroups(new Groups(store), registry, clock);
+
         this.sources = sources;
         this.clock = Clocks.monotonic(clock);
     }
@@ -83,6 +85,11 @@ public final class Leavers {
     /** The listener gets each account whose user this node finds to have left or returned. */
     public void onChange(Consumer<AccountId> other) {
         listener = other;
+    }
+
+    /** Sets what takes the groups that the directory names for a user. */
+    public void onGroups(BiConsumer<DirectoryEntry, Set<GroupName>> taker) {
+        groups = taker;
     }
 
     /** Whether the directory lacks the user, so that their passwords and app passwords fail. */
@@ -183,7 +190,7 @@ public final class Leavers {
             write(
                     user,
                     () ->
-                            groups.take(
+                            groups.accept(
                                     user,
                                     stated.stream()
                                             .flatMap(Set::stream)
@@ -278,15 +285,18 @@ public final class Leavers {
         return new LinkedSubjects(registry);
     }
 
-    public SourceGroups groups() {
-        return groups;
-    }
-
     /** Gives an account to the people who have its names now. */
     public void relink(AccountId account) {
         links.unlink(account);
         subjects().unlink(account);
         forget(account);
+    }
+
+    /** The directory has just accepted this user's password, so it no longer lacks them. */
+    public void noteLogin(DirectoryEntry user) {
+        answers.asMap()
+                .computeIfPresent(
+                        user.account(), (_, it) -> it.presence == Presence.PRESENT ? it : null);
     }
 
     /** The next question about this account goes to the directory. */

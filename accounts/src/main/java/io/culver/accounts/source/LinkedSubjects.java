@@ -23,8 +23,16 @@ public record LinkedSubjects(Registry registry) {
 
     private static final int ATTEMPTS = 10;
 
-    /** A user's id, which their provider never gives to anybody else. */
-    public record Subject(String issuer, String id) {}
+    /**
+     * A user's id, which their provider never gives to anybody else.
+     *
+     * @param client empty unless only this client knows the user by that id
+     */
+    public record Subject(String issuer, String client, String id) {
+        public Subject(String issuer, String id) {
+            this(issuer, "", id);
+        }
+    }
 
     /**
      * Links the account at its first login with this provider. Fails with {@code UNAVAILABLE}.
@@ -32,7 +40,8 @@ public record LinkedSubjects(Registry registry) {
      * @param isDoubtful whether this login may be another person's, and so cannot make the link
      */
     public boolean admits(AccountId account, Subject subject, BooleanSupplier isDoubtful) {
-        String key = digest(subject.issuer) + "=";
+        String key = digest(subject.issuer + subject.client) + "=";
+        String ofAllClients = digest(subject.issuer) + "=";
         String link = key + digest(subject.id);
         for (int i = 0; i < ATTEMPTS; i++) {
             Optional<Registry.Row> row = find(account);
@@ -41,7 +50,9 @@ public record LinkedSubjects(Registry registry) {
             if (links.stream().anyMatch(it -> it.startsWith(key))) {
                 return links.contains(link);
             }
-            if (isDoubtful.getAsBoolean()) {
+            // A client's own id cannot be compared with the one that all clients share.
+            if (links.stream().anyMatch(it -> it.startsWith(ofAllClients))
+                    || isDoubtful.getAsBoolean()) {
                 return false;
             }
             links.addFirst(link);

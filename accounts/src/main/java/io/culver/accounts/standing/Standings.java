@@ -39,6 +39,16 @@ public record Standings(
         return directory.findDeletion(account).isPresent() ? Standing.DELETED : Standing.GOOD;
     }
 
+    /** Whether the LDAP directory decides about any account. */
+    public boolean followDirectory() {
+        return leavers.hasDirectory();
+    }
+
+    /** Whether it decides about this one. */
+    public boolean followDirectory(DirectoryEntry user) {
+        return leavers.concerns(user) && !user.isDisabled();
+    }
+
     /** Whether a master user may open the account, which does not depend on its own user. */
     public boolean isOpen(DirectoryEntry user) {
         return decide(user, _ -> false) == Standing.GOOD;

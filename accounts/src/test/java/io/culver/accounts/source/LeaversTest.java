@@ -1,9 +1,11 @@
 package io.culver.accounts.source;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.source.IdentitySources.Entry;
+import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
@@ -15,6 +17,8 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.testkit.ManualClock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -64,6 +68,70 @@ class LeaversTest implements IdentitySources.Passwords {
         answer = next;
         clock.advance(Leavers.KEPT);
         return leavers.include(ada);
+    }
+
+    @Test
+    void takesTheGroupsOfTheOwnEntryAndKeepsThemWhileTheDirectoryIsAway() {
+        List<Set<GroupName>> taken = new ArrayList<>();
+        leavers.onGroups((_, it) -> taken.add(it));
+        Set<GroupName> staff = Set.of(new GroupName("staff"));
+        groups = Optional.of(staff);
+        assertFalse(hasLeftAfter(Optional.of(false)));
+        assertFalse(hasLeftAfter(Optional.of(false)));
+        groups = Optional.of(Set.of());
+        assertFalse(hasLeftAfter(Optional.empty()));
+        assertEquals(List.of(staff), taken);
+
+        assertFalse(hasLeftAfter(Optional.of(false)));
+        entry = "02";
+        groups = Optional.of(staff);
+        assertTrue(hasLeftAfter(Optional.of(false)));
+        assertEquals(List.of(staff, Set.of()), taken);
+    }
+
+    @Test
+    void anEntryWithoutItsIdOpensNoLinkedAccountAndEndsNothing() {
+        assertTrue(leavers.isOwnEntry(ada, ""));
+        assertFalse(hasLeftAfter(Optional.of(false)));
+        entry = "";
+        assertFalse(hasLeftAfter(Optional.of(false)));
+        assertFalse(leavers.isOwnEntry(ada, ""));
+    }
+
+    @Test
+    void nobodyLeavesByAFormerName() {
+        DirectoryEntry renamed = ada.with(new LoginName("countess"), Set.of());
+        assertEquals(AccountDirectory.Outcome.DONE, store.directory().replace(ada, renamed));
+        assertFalse(hasLeftAfter(Optional.of(true)));
+        assertFalse(leavers.wasRefused(ada.account()));
+    }
+
+    @Test
+    void aUserOfTokensHasLeftOnlyIfTheyHadAnEntry() {
+        LoginMethod tokens = _ -> new ExternalUser(ada.login(), false);
+        leavers =
+                new Leavers(
+                        new IdentitySources(Map.of("token", tokens), this, Optional.empty()),
+                        store,
+                        clock);
+        assertTrue(hasLeftAfter(Optional.of(true)));
+        assertFalse(leavers.includeForCertain(ada));
+        assertFalse(hasLeftAfter(Optional.of(false)));
+        assertTrue(hasLeftAfter(Optional.of(true)));
+        assertTrue(leavers.includeForCertain(ada));
+    }
+
+    @Test
+    void theIdOfOneClientDoesNotOpenAnAccountThatIsLinkedForAll() {
+        LinkedSubjects subjects = leavers.subjects();
+        assertTrue(
+                subjects.admits(
+                        ada.account(), new LinkedSubjects.Subject("issuer", "1"), () -> false));
+        assertFalse(
+                subjects.admits(
+                        ada.account(),
+                        new LinkedSubjects.Subject("issuer", "phone", "2"),
+                        () -> false));
     }
 
     @Test

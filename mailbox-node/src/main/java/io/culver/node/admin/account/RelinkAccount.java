@@ -27,6 +27,7 @@ public record RelinkAccount(
     public Done run(Call<PasswordTopic> on) {
         AccountId id = on.accounts().find(account);
         on.topic().leavers().relink(id);
+        on.topic().leavers().link(on.accounts().names().entry(account));
         // Another password opens the account now.
         on.topic()
                 .trail()

@@ -1,6 +1,5 @@
-package io.culver.accounts.source;
+package io.culver.accounts.directory;
 
-import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
@@ -77,7 +76,7 @@ public record SourceGroups(Groups groups, Registry registry, Clock clock) {
     }
 
     /** Ends the memberships that are due, also of users who do not log in at their source. */
-    public void dropDue(Runnable giveWay) {
+    public void dropDue() {
         for (int hash = 0; hash < SECTIONS; hash++) {
             String section = AccountSections.UNCONFIRMED_GROUPS.at(hash).text();
             List<Registry.Row> page = registry.list(section, "", PAGE);
@@ -85,7 +84,6 @@ public record SourceGroups(Groups groups, Registry registry, Clock clock) {
                 page.forEach(this::dropIfDue);
                 page = registry.list(section, page.getLast().name(), PAGE);
             }
-            giveWay.run();
         }
     }
 
