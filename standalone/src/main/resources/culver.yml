@@ -512,12 +512,13 @@ culver:
     groups-claim: ""
     # Whether a user without an account gets one at their first login.
     add-accounts: false
-    # Whether a session ends within five minutes after its token has expired. Mail clients then log in again
-    # with a new one.
-    end-sessions: false
+    # Whether a session ends once its token has expired, between commands or in IDLE. Mail clients then log in
+    # again with a new one. The console keeps its own lifetime.
+    end-sessions: true
     # Whether an account is linked to its user's id at the provider, so that a later user with the same name is
-    # refused. Turn it off if several users share one account, or if a user's id differs from client to client.
-    # Any token with one of an account's names then opens it, so give no account a leaver's address.
+    # refused, as is a token without an id. Turn it off if several users share one account, or if a user's id
+    # differs from client to client. Any token with one of an account's names then opens it, so give no account a
+    # leaver's address.
     link-accounts: true
     # Which tokens Culver asks the provider to check. `never` asks about none. `opaque` asks about tokens that
     # only the provider can read. `always` asks about all, so that a revoked token is rejected at once.
@@ -553,8 +554,8 @@ culver:
     # docs/operating/ldap-oidc.md#create-accounts-at-the-first-login.
     add-accounts: false
     # Whether the directory has all users who have no password in Culver. The app passwords and sessions of anybody
-    # else are then refused. Turn it off if some exist only at the OpenID provider. See
-    # docs/operating/offboarding.md#offboard-a-user.
+    # else are then refused. Turn it off if some exist only at the OpenID provider. Then only a user whose
+    # entry has gone is refused. See docs/operating/offboarding.md#offboard-a-user.
     has-all-users: true
     # The attributes that can hold an entry's permanent id, separated by commas; the first that it has counts. An account
     # refuses a later entry with the same name. Set "" if your directory gives entries new ids whenever it is loaded.

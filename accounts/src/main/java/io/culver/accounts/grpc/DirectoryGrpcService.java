@@ -132,7 +132,8 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
                         began,
                         session,
                         CallingFrontEnd.current().certified());
-        Grant grant = encode(token, Grants.VALIDITY, verified.stream().findFirst());
+        Grant grant =
+                encode(token, grants.due(identity, clock.instant()), verified.stream().findFirst());
         return LoginCodec.encode(identity).toBuilder().setGrant(grant).build();
     }
 
@@ -159,11 +160,12 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
     private Grant renew(Grants.Renewed next, ByteString reminder) {
         Optional<Octets> verified = grants.reminders().open(OctetsCodec.decode(reminder));
         verified.ifPresent(passwords::remember);
-        Duration validity = next.due().isNegative() ? Duration.ZERO : next.due().multipliedBy(3);
-        return encode(next.token(), validity, verified);
+        return encode(next.token(), next.due(), verified);
     }
 
-    private Grant encode(Octets token, Duration validity, Optional<Octets> verified) {
+    /** Front ends renew a grant after a third of its seconds. */
+    private Grant encode(Octets token, Duration due, Optional<Octets> verified) {
+        Duration validity = due.isNegative() ? Duration.ZERO : due.multipliedBy(3);
         var grant =
                 Grant.newBuilder()
                         .setToken(OctetsCodec.encode(token))

@@ -130,10 +130,21 @@ public final class Grants {
                 || read.ends().stream().anyMatch(it -> ends(it, grant) && !isStale(it, now))) {
             return Optional.empty();
         }
-        Duration due = Duration.between(now, read.time().plus(SessionEnds.AGE));
+        Duration due = due(grant.identity(), read.time());
         return bases.map(it -> it.check(grant, read.time()))
                 .orElse(Optional.of(grant))
                 .map(it -> new Renewed(sign(it.until(read.time().plus(VALIDITY))), due));
+    }
+
+    /**
+     * The time until a grant must be renewed: at the latest when its credential expires.
+     *
+     * @param checked when its login was last checked
+     */
+    public Duration due(Identity identity, Instant checked) {
+        Instant usual = checked.plus(SessionEnds.AGE);
+        return Duration.between(
+                clock.instant(), identity.expires().filter(usual::isAfter).orElse(usual));
     }
 
     /** Renews only grants whose credentials are still the present ones. */

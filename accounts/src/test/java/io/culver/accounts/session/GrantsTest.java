@@ -7,8 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.access.Grant.Right;
 import io.culver.accounts.access.LoginBasis;
+import io.culver.accounts.credential.CredentialRepository;
+import io.culver.accounts.directory.LoginsByAccountId;
+import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.Leavers;
+import io.culver.accounts.standing.Standings;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.GrantKey;
 import io.culver.accounts.store.GrantRecords;
+import io.culver.accounts.store.PasswordHash;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.model.AccountId;
@@ -26,9 +35,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.junit.jupiter.api.Test;
@@ -68,6 +79,7 @@ class GrantsTest {
         clock.advance(Duration.ofMinutes(9));
         Octets second = renew(first).orElseThrow();
         assertEquals(identity, grants.check(second, FRONT_END).identity());
+        assertEquals(Duration.ofMinutes(1), grants.due(identity, clock.instant()));
 
         clock.advance(Duration.ofMinutes(1));
         assertTrue(renew(second).isEmpty());
@@ -94,6 +106,37 @@ class GrantsTest {
     void endsWithASuspension() {
         Octets token = issue(grants);
         grants.refuse(USER.user()::equals);
+        assertTrue(renew(token).isEmpty());
+    }
+
+    @Test
+    void endsWithTheSuspensionOfADomainIntoWhichTheAccountWasRenamed() {
+        AccountStore store = MemoryAccountStore.open();
+        var names =
+                new LoginsByAccountId(
+                        store.registry(), store.directory(), new NameForms(""), clock);
+        var renamed = new LoginName("ada@suspended.example");
+        assertTrue(
+                store.directory()
+                        .add(new DirectoryEntry(renamed, USER.account(), PasswordHash.NONE)));
+        names.record(USER.account(), renamed);
+        Set<LoginName> suspended = new HashSet<>();
+        var standings =
+                new Standings(
+                        store.directory(),
+                        new Leavers(IdentitySources.NONE, store, clock),
+                        suspended::contains);
+        grants.compareWith(
+                new PresentCredentials(
+                        store.directory(),
+                        new CredentialRepository(store.credentials()),
+                        names,
+                        standings));
+        Octets token = renew(issue(grants)).orElseThrow();
+
+        suspended.add(renamed);
+        clock.advance(Duration.ofMinutes(5));
+
         assertTrue(renew(token).isEmpty());
     }
 

@@ -376,6 +376,11 @@ public final class FrontendLimits {
     public static final Duration LAST_COMMAND = Duration.ofMillis(500);
 
     /**
+     * The same after an access token has expired: enough for a large upload, and within the grant.
+     */
+    public static final Duration LAST_COMMAND_OF_TOKEN = Duration.ofMinutes(5);
+
+    /**
      * The depth of search keys, without OR and parentheses around one key: they are evaluated
      * recursively. RFC 9051 §6.4.4
      */

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -377,7 +378,17 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
     public void end(Input.LoginEnded input) {
         if (channel.isActive()) {
             queue.addFirst(input);
-            after(FrontendLimits.LAST_COMMAND, () -> channel.close());
+            Duration left =
+                    input.awaitsCommand()
+                            ? FrontendLimits.LAST_COMMAND_OF_TOKEN
+                            : FrontendLimits.LAST_COMMAND;
+            ScheduledFuture<?> closing =
+                    channel.eventLoop()
+                            .schedule(
+                                    () -> channel.close(), left.toMillis(), TimeUnit.MILLISECONDS);
+            channel.closeFuture()
+                    .addListener(_ ->
+                            closing.cancel(false)); // or it would keep this connection's memory
         }
     }
 

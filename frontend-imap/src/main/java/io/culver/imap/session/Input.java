@@ -4,6 +4,7 @@ import io.culver.imap.protocol.Signature;
 import io.culver.imap.protocol.Status;
 import io.culver.imap.store.Account;
 import io.culver.imap.wire.Frame;
+import io.culver.model.login.Identity;
 import io.culver.model.login.SessionEndReason;
 import java.util.Optional;
 
@@ -62,7 +63,13 @@ public sealed interface Input {
     record TimedOut() implements Input {}
 
     /** The login of this account must end, if it is still that of the session. */
-    record LoginEnded(Account account, SessionEndReason reason) implements Input {}
+    record LoginEnded(Account account, SessionEndReason reason) implements Input {
+        /** Tokens expire all day, so their end interrupts no command but IDLE. */
+        public boolean awaitsCommand() {
+            return reason == SessionEndReason.EXPIRED
+                    && account.identity().credential().equals(Identity.TOKEN);
+        }
+    }
 
     /** The server is shutting down. */
     record Draining() implements Input {}

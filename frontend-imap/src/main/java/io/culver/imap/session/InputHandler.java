@@ -12,6 +12,7 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.protocol.Status;
 import io.culver.imap.wire.ResponseWriter;
 import io.culver.model.share.Effort;
+import java.util.Optional;
 
 /**
  * Handles everything that happens to one connection, from the greeting to its end. Passes lines to
@@ -30,6 +31,8 @@ public final class InputHandler {
     private final SessionDialogue dialogue;
     private final Ending ending = new Ending(this::release);
     private final LimitHits hits;
+    private Optional<Input.LoginEnded> dueEnd = Optional.empty();
+    private boolean awaitsLiteral;
 
     /**
      * @param isEncrypted whether the connection began with TLS
@@ -90,6 +93,7 @@ public final class InputHandler {
                 session.connection().use();
             }
             handle(input, out);
+            endLoginIfDue(input, out);
             if (!wasLoggedIn && session.isLoggedIn()) {
                 dialogue.update();
             }
@@ -135,7 +139,7 @@ public final class InputHandler {
                             out);
             case Input.Heartbeat() -> sendHeartbeat(out);
             case Input.TimedOut() -> timeOut(out);
-            case Input.LoginEnded ended -> endLogin(ended, out);
+            case Input.LoginEnded ended -> dueEnd = Optional.of(ended);
             case Input.Draining() ->
                     ending.disconnect(Status.bye(Code.UNAVAILABLE, "Server shutting down"), out);
             case Input.Disconnected() -> ending.end();
@@ -169,6 +173,21 @@ public final class InputHandler {
                 out.send(Status.bye("Disconnected for inactivity"));
             }
             ending.end();
+        }
+    }
+
+    private void endLoginIfDue(Input handled, Responder out) {
+        if (handled instanceof Input.LiteralAnnounced) {
+            awaitsLiteral = true;
+        } else if (handled instanceof Input.Line || handled instanceof Input.Rejected) {
+            awaitsLiteral = false;
+        }
+        boolean isInCommand = awaitsLiteral || commands.activity() == Activity.IN_COMMAND;
+        if (dueEnd.isPresent()
+                && !ending.hasEnded()
+                && !(isInCommand && dueEnd.get().awaitsCommand())) {
+            endLogin(dueEnd.get(), out);
+            dueEnd = Optional.empty();
         }
     }
 

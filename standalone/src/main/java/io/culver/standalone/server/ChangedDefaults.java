@@ -36,6 +36,9 @@ public final class ChangedDefaults {
                 notes.add(
                         "a Cassandra that can lose mail gets no new keyspace, and raises a critical alert; add --with-store to check yours");
             }
+            if (isAll || role == Role.MAILBOX) {
+                notes.addAll(ofIdentities(settings));
+            }
             int clients = handles.clients().size();
             if ((isAll || role == Role.FRONTEND_IMAP) && clients < FrontendLimits.CONNECTIONS) {
                 notes.add(
@@ -51,6 +54,23 @@ public final class ChangedDefaults {
                 notes.add(
                         "searches of bodies fail while no worker for documents can start; if search_attachments_skipped_total has the reason 'start', mend that, or turn off culver.search.attachments");
             }
+        }
+        return notes;
+    }
+
+    private static List<String> ofIdentities(Settings settings) {
+        List<String> notes = new ArrayList<>();
+        if (!settings.oidc().issuer().isEmpty() && settings.oidc().linkAccounts()) {
+            notes.add(
+                    "a token without its user's id is refused; give all tokens the claim 'sub', or turn off culver.oidc.link-accounts");
+        }
+        if (!settings.oidc().issuer().isEmpty() && settings.oidc().endSessions()) {
+            notes.add(
+                    "a session ends with its token; let tokens live for about an hour, or turn off culver.oidc.end-sessions");
+        }
+        if (!settings.ldap().servers().isEmpty() && !settings.ldap().groupsAttribute().isEmpty()) {
+            notes.add(
+                    "users of LDAP have only its groups, also before their next login; enter there those that you gave by 'group add'");
         }
         return notes;
     }

@@ -15,6 +15,28 @@ class ChangedDefaultsTest {
     private static final FileHandles FEW = FileHandles.of(1_024, 2);
 
     @Test
+    void namesWhatChangesForTokensAndLdapGroups() {
+        Map<String, Object> tokens =
+                Map.of(
+                        "culver.oidc.issuer",
+                        "https://login.example.org",
+                        "culver.oidc.end-sessions",
+                        false,
+                        DOCUMENTS,
+                        false);
+        assertNames("culver.oidc.link-accounts", ChangedDefaults.of(tokens, false, PLENTY));
+        Map<String, Object> ldap =
+                Map.of(
+                        "culver.ldap.servers",
+                        "ldaps://ldap.example.org",
+                        "culver.ldap.groups-attribute",
+                        "memberOf",
+                        DOCUMENTS,
+                        false);
+        assertNames("group add", ChangedDefaults.of(ldap, false, PLENTY));
+    }
+
+    @Test
     void namesCassandraUnlessItsNodesAreAsked() {
         Map<String, Object> values = Map.of("culver.store", "cassandra", DOCUMENTS, false);
         assertNames("--with-store", ChangedDefaults.of(values, false, PLENTY));

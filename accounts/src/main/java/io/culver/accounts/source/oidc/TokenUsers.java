@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,20 +59,41 @@ record TokenUsers(
         var groups = new GroupsClaim(config.groupsClaim());
         List<Map<String, Object>> all = new ArrayList<>(known);
         boolean hasFailed = false;
-        if (rules.lacksUser(known) || groups.isLacking(known)) {
+        boolean lacksUser =
+                rules.lacksUser(known) || (config.linksAccounts() && subject(known).isEmpty());
+        if (lacksUser || groups.isLacking(known)) {
             try {
                 more.send().ifPresent(all::add);
             } catch (IOException | IllegalArgumentException e) {
                 outage.begin(e);
-                if (rules.lacksUser(known)) {
+                if (lacksUser) {
                     throw ProviderRequests.cause(e).refusal();
                 }
                 hasFailed = true;
             }
         }
-        return new ExternalUser(
-                        rules.user(all), config.addsAccounts(), expires, groups.in(all, hasFailed))
-                .withSubject(all.stream().flatMap(it -> subject(it).stream()).findFirst());
+        var user =
+                new ExternalUser(
+                        rules.user(all), config.addsAccounts(), expires, groups.in(all, hasFailed));
+        if (!config.linksAccounts()) {
+            return user;
+        }
+        // Without an id, nothing tells a user from a later one with their name.
+        return user.withSubject(
+                Optional.of(subject(all).orElseThrow(() -> SignOnRefusal.NO_NAME.ending("sub"))));
+    }
+
+    /** UserInfo names no client, so its id counts together with the token's claims. */
+    private Optional<LinkedSubjects.Subject> subject(List<Map<String, Object>> statements) {
+        Map<String, Object> merged = new HashMap<>();
+        for (Map<String, Object> statement : statements) {
+            statement.forEach(merged::putIfAbsent);
+            Optional<LinkedSubjects.Subject> found = subject(merged);
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -79,9 +101,6 @@ record TokenUsers(
      * Okta's access tokens in {@code uid}.
      */
     private Optional<LinkedSubjects.Subject> subject(Map<String, Object> token) {
-        if (!config.linksAccounts()) {
-            return Optional.empty();
-        }
         String issuer = config.issuer().toString();
         if (metadata.hasOnlyPairwiseSubjects()
                 || (token.containsKey("oid") && token.containsKey("tid"))) {
@@ -90,19 +109,26 @@ record TokenUsers(
                     Stream.of("aud", "azp", "appid", "client_id")
                             .map(it -> String.valueOf(token.get(it)))
                             .toList();
-            return subject(issuer, token, "oid").or(() -> subject(issuer + client, token, "sub"));
+            return id(token, "oid")
+                    .map(it -> new LinkedSubjects.Subject(issuer, it))
+                    .or(() ->
+                            id(token, "sub")
+                                    .map(it ->
+                                            new LinkedSubjects.Subject(
+                                                    issuer, client.toString(), it)));
         }
         boolean isOfOkta =
                 token.containsKey("uid")
                         && (token.containsKey("cid")
                                 || String.valueOf(token.get("sub")).contains("@"));
-        return subject(issuer, token, isOfOkta ? "uid" : "sub");
+        return id(token, isOfOkta ? "uid" : "sub")
+                .map(it -> new LinkedSubjects.Subject(issuer, it));
     }
 
-    private static Optional<LinkedSubjects.Subject> subject(
-            String issuer, Map<String, Object> token, String claim) {
+    private static Optional<String> id(Map<String, Object> token, String claim) {
         return Optional.ofNullable(token.get(claim))
-                .map(it -> new LinkedSubjects.Subject(issuer, it.toString()));
+                .map(Object::toString)
+                .filter(it -> !it.isBlank());
     }
 
     private Optional<Map<String, Object>> requestIfAllowed(JWTClaimsSet claims, String token)
