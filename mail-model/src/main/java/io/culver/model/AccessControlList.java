@@ -28,6 +28,15 @@ public record AccessControlList(List<AclEntry> entries) {
         };
     }
 
+    /** The same for the list of this mailbox, without the entries that are paused. */
+    public Rights rightsOf(Actor actor, MailboxId mailbox) {
+        AccessControlList inForce =
+                actor instanceof Actor.Guest guest
+                        ? guest.confirmed().map(it -> it.inForce(mailbox, this)).orElse(this)
+                        : this;
+        return inForce.rightsOf(actor);
+    }
+
     private Rights sum(Actor.Guest guest, boolean isNegative) {
         return entries.stream()
                 .filter(it -> it.isNegative() == isNegative && concerns(it, guest))

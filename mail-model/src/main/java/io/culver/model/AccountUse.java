@@ -16,7 +16,7 @@ public record AccountUse(AccountId account, Actor actor) {
     public AccountId user() {
         return switch (actor) {
             case Actor.Owner _ -> account;
-            case Actor.Guest(var guest, _, _) -> guest;
+            case Actor.Guest(var guest, _, _, _) -> guest;
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.culver.model;
 
+import java.util.Optional;
 import java.util.Set;
 
 /** Who uses an account. */
@@ -8,8 +9,8 @@ public sealed interface Actor {
     default boolean isSameAs(Actor other) {
         return switch (this) {
             case Owner _ -> other instanceof Owner;
-            case Guest(var user, _, _) ->
-                    other instanceof Guest(var that, _, _) && user.equals(that);
+            case Guest(var user, _, _, _) ->
+                    other instanceof Guest(var that, _, _, _) && user.equals(that);
         };
     }
 
@@ -22,11 +23,22 @@ public sealed interface Actor {
      * @param groups at the time of the call
      * @param names those of the account's {@linkplain AclEntry#deniedName denied names} that are
      *     the user's
+     * @param confirmed present while the account's shares are paused
      */
-    record Guest(AccountId account, Set<GroupName> groups, Set<LoginName> names) implements Actor {
+    record Guest(
+            AccountId account,
+            Set<GroupName> groups,
+            Set<LoginName> names,
+            Optional<ConfirmedShares> confirmed)
+            implements Actor {
         public Guest {
             groups = Set.copyOf(groups);
             names = Set.copyOf(names);
+        }
+
+        /** A user of an account whose shares are not paused. */
+        public Guest(AccountId account, Set<GroupName> groups, Set<LoginName> names) {
+            this(account, groups, names, Optional.empty());
         }
 
         /** A user whom no entry denies anything by name alone. */

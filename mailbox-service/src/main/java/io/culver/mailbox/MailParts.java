@@ -1,7 +1,6 @@
 package io.culver.mailbox;
 
 import io.culver.accounts.AccountService;
-import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.contents.ActiveFilter;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.contents.DamagedContents;
@@ -28,6 +27,7 @@ import io.culver.mailbox.search.TextAnswers;
 import io.culver.mailbox.search.TextScan;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.sharing.Guests;
 import io.culver.mailbox.sharing.SharedListing;
 import io.culver.mailbox.standing.Pauses;
 import io.culver.mailbox.store.Store;
@@ -75,7 +75,7 @@ public record MailParts(
         ExecutorService threads = node.threads().calls();
         var notices = new NewMailNotices(textSearch::advance, node.threads().notices());
         var lives = new AccountLives(owners, store.uidls(), node.random());
-        var identifiers = new AclIdentifiers(accounts.store(), accounts.names(), threads);
+
         var pauses =
                 new Pauses(
                         accounts.standings(),
@@ -83,6 +83,7 @@ public record MailParts(
                         accounts.store().sharing(),
                         owners,
                         node.clock());
+        var identifiers = new AclIdentifiers(accounts.store(), accounts.names(), pauses, threads);
         new MovedAway(accounts.store().registry(), store.accountLog(), lives)
                 .watch(accounts.accounts().deletion());
         return new MailParts(
@@ -119,9 +120,9 @@ public record MailParts(
             AccountService accounts,
             Watches watches,
             CoreHooks hooks) {
-        Groups groups = accounts.accounts().groups();
+        Guests guests = identifiers.guests();
         ExecutorService threads = node.threads().calls();
-        var shared = new SharedListing(owners, groups, node.peers()::belongsElsewhere, threads);
+        var shared = new SharedListing(owners, guests, node.peers()::belongsElsewhere, threads);
         List<BindableService> others =
                 List.of(
                         new MailboxesGrpcService(owners, identifiers, shared),
@@ -131,16 +132,16 @@ public record MailParts(
                                 hooks::permitSending,
                                 accounts.recipients().senderRule()::allows,
                                 node.clock()),
-                        new MaildropsGrpcService(owners, groups, uidls, node.streaming()),
+                        new MaildropsGrpcService(owners, guests, uidls, node.streaming()),
                         new QuotasGrpcService(owners),
                         new ChangesGrpcService(
-                                owners, groups, watches, indexCopies::endsAt, threads),
+                                owners, guests, watches, indexCopies::endsAt, threads),
                         new IndexesGrpcService(indexCopies, node.streaming()));
-        return Stream.concat(others.stream(), messages(node, config, groups)).toList();
+        return Stream.concat(others.stream(), messages(node, config, guests)).toList();
     }
 
     private Stream<BindableService> messages(
-            NodeEnvironment node, MailboxServiceConfig config, Groups groups) {
+            NodeEnvironment node, MailboxServiceConfig config, Guests guests) {
         ExecutorService threads = node.threads().calls();
         var describe = new DescribeContents(store.messages(), threads, damages);
         var scan =
@@ -164,10 +165,10 @@ public record MailParts(
                         search,
                         new OrderMessages(search, sortKeys));
         return Stream.of(
-                new MessagesGrpcService(owners, groups, messages, node.streaming()),
+                new MessagesGrpcService(owners, guests, messages, node.streaming()),
                 new EmailsGrpcService(
                         owners,
-                        groups,
+                        guests,
                         new QueryEmails(texts, sortKeys, describe, messages.order()),
                         appends,
                         node.streaming()));

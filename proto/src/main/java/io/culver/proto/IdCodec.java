@@ -38,7 +38,7 @@ public final class IdCodec {
     public static ByteString encode(AccountUse use) {
         return switch (use.actor()) {
             case Actor.Owner _ -> encode(use.account());
-            case Actor.Guest(var user, _, _) -> encode(use.account()).concat(encode(user));
+            case Actor.Guest(var user, _, _, _) -> encode(use.account()).concat(encode(user));
         };
     }
 

@@ -27,6 +27,7 @@ import io.culver.mailbox.search.TextAnswers;
 import io.culver.mailbox.search.TextScan;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.sharing.Guests;
 import io.culver.mailbox.sharing.SharedListing;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.watch.Announcements;
@@ -175,16 +176,15 @@ final class SimulatedMailboxNode implements AutoCloseable {
                         new ReadContents(store, threads, damages),
                         search,
                         new OrderMessages(search, keys));
-        var groups = new Groups(store.accounts());
+        var guests = new Guests(new Groups(store.accounts()));
         return List.of(
                 new AcceptAnyPassword(),
                 new MailboxesGrpcService(
                         owners,
                         new AclIdentifiers(store.accounts(), threads),
-                        new SharedListing(
-                                owners, new Groups(store.accounts()), _ -> false, threads)),
-                new MessagesGrpcService(owners, groups, messages, streaming),
-                new ChangesGrpcService(owners, groups, watches, (_, _) -> false, threads));
+                        new SharedListing(owners, guests, _ -> false, threads)),
+                new MessagesGrpcService(owners, guests, messages, streaming),
+                new ChangesGrpcService(owners, guests, watches, (_, _) -> false, threads));
     }
 
     /**

@@ -87,7 +87,7 @@ public final class Groups {
     public Actor withGroups(Actor actor) {
         return switch (actor) {
             case Actor.Owner owner -> owner;
-            case Actor.Guest(var user, _, _) -> new Actor.Guest(user, of(user));
+            case Actor.Guest(var user, _, _, _) -> new Actor.Guest(user, of(user));
         };
     }
 

@@ -33,7 +33,7 @@ public final class EntryCodec {
         message.setRequestDigest(entry.request().value());
         message.setMilliseconds(entry.time().toEpochMilli());
         message.setPredecessor(IdCodec.encode(linked.predecessor().value()));
-        if (entry.actor() instanceof Actor.Guest(var user, _, _)) {
+        if (entry.actor() instanceof Actor.Guest(var user, _, _, _)) {
             message.setUserId(IdCodec.encode(user));
         }
         if (linked.originDistance() > 0) {

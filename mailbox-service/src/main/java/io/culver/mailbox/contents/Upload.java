@@ -335,7 +335,7 @@ public final class Upload {
 
     private List<MailboxState> readable() {
         return services.owners.owner(account).current().mailboxes().stream()
-                .filter(it -> it.acl().rightsOf(actor).contains(Right.READ))
+                .filter(it -> it.rightsOf(actor).contains(Right.READ))
                 .toList();
     }
 

@@ -14,6 +14,7 @@ import io.culver.model.MailboxSnapshot;
 import io.culver.model.MailboxStatus;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import io.culver.model.Rights;
 import io.culver.model.SpecialUse;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
@@ -177,7 +178,7 @@ public record MailboxState(
 
     /** The mailbox as a user sees it: with their own \Seen, if each has one. */
     public MailboxState as(Actor actor) {
-        return actor instanceof Actor.Guest(var user, _, _) && ownSeen.isPresent()
+        return actor instanceof Actor.Guest(var user, _, _, _) && ownSeen.isPresent()
                 ? with(messages.withSeen(ownSeen.get().of(user)))
                 : this;
     }
@@ -199,7 +200,7 @@ public record MailboxState(
 
     /** Makes \Seen of new messages that of the user who added them, if each has their own. */
     private MailboxState claimSeen(UidSet added, Stamp stamp) {
-        if (ownSeen.isEmpty() || !(stamp.actor() instanceof Actor.Guest(var user, _, _))) {
+        if (ownSeen.isEmpty() || !(stamp.actor() instanceof Actor.Guest(var user, _, _, _))) {
             return this;
         }
         UidSet seen = messages.seen().intersect(added);
@@ -259,7 +260,7 @@ public record MailboxState(
     }
 
     MailboxState mark(UidSet uids, FlagChange change, Stamp stamp) {
-        return stamp.actor() instanceof Actor.Guest(var user, _, _) && ownSeen.isPresent()
+        return stamp.actor() instanceof Actor.Guest(var user, _, _, _) && ownSeen.isPresent()
                 ? mark(uids, change.exceptSeen(), stamp.seq()).markSeen(user, uids, change)
                 : mark(uids, change, stamp.seq());
     }
@@ -296,5 +297,10 @@ public record MailboxState(
     private MailboxState with(Uid next, ModSeq seq, Keywords words, Messages others) {
         return new MailboxState(
                 id, name, uidValidity, next, seq, words, use, annotations, acl, ownSeen, others);
+    }
+
+    /** What somebody may do here now. */
+    public Rights rightsOf(Actor actor) {
+        return acl().rightsOf(actor, id());
     }
 }

@@ -152,7 +152,7 @@ final class MessageDecisions {
                     MailError.UNAVAILABLE, "The account was restored meanwhile; try again");
         }
         requireUids(mailbox, request.messages().size());
-        Rights rights = mailbox.acl().rightsOf(actor);
+        Rights rights = mailbox.rightsOf(actor);
         List<NewMessage> spelled =
                 request.messages().stream()
                         .map(it ->
@@ -208,7 +208,7 @@ final class MessageDecisions {
 
     /** The change as far as the user may make it, with keywords as they are spelled already. */
     private FlagChange permitted(MailboxState mailbox, FlagChange change) {
-        Rights rights = mailbox.acl().rightsOf(actor);
+        Rights rights = mailbox.rightsOf(actor);
         Flags flags = mailbox.keywords().spell(rights.changeable(change.flags()));
         return switch (change) {
             case FlagChange.Replace _ ->
@@ -352,7 +352,7 @@ final class MessageDecisions {
 
     /** The rights without which flags are not copied. RFC 4314 §4 */
     private Rights missing(MailboxState target) {
-        return target.acl().rightsOf(actor).missingForFlags();
+        return target.rightsOf(actor).missingForFlags();
     }
 
     /** Refuses if UIDs run out. UIDNEXT must remain a valid UID, too. */

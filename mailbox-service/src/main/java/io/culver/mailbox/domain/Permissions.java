@@ -54,7 +54,7 @@ public final class Permissions {
     }
 
     public Rights rightsOn(MailboxState mailbox) {
-        return mailbox.acl().rightsOf(actor);
+        return mailbox.rightsOf(actor);
     }
 
     /**

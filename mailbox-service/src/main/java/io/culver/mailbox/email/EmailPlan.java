@@ -150,7 +150,7 @@ public abstract class EmailPlan {
 
     /** A mailbox that the user may not look up does not exist for them. */
     static Optional<MailboxState> visible(AccountState state, Actor actor, MailboxId id) {
-        return state.mailbox(id).filter(it -> it.acl().rightsOf(actor).contains(Right.LOOKUP));
+        return state.mailbox(id).filter(it -> it.rightsOf(actor).contains(Right.LOOKUP));
     }
 
     /** The mailboxes that an email enters, by ascending id. */
@@ -179,7 +179,7 @@ public abstract class EmailPlan {
     /** IMAP would drop the flags that a user may not set. */
     static void requireChangeable(EmailView view, MailboxState mailbox, Flags flags) {
         if (view.use().actor() instanceof Actor.Guest
-                && !mailbox.acl().rightsOf(view.use().actor()).changeable(flags).equals(flags)) {
+                && !mailbox.rightsOf(view.use().actor()).changeable(flags).equals(flags)) {
             throw SetError.forbidden(
                     "The user may not set these keywords in all mailboxes of the email");
         }

@@ -3,7 +3,6 @@ package io.culver.mailbox.grpc;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.MailboxState;
@@ -11,6 +10,7 @@ import io.culver.mailbox.domain.Permissions;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.sharing.Guests;
 import io.culver.model.AccountUse;
 import io.culver.model.Actor;
 import io.culver.model.EmailId;
@@ -31,11 +31,11 @@ import java.util.function.Predicate;
  */
 final class AccountAccess {
     private final AccountOwners owners;
-    private final Groups groups;
+    private final Guests guests;
 
-    AccountAccess(AccountOwners owners, Groups groups) {
+    AccountAccess(AccountOwners owners, Guests guests) {
         this.owners = owners;
-        this.groups = groups;
+        this.guests = guests;
     }
 
     /** The account of a method that only its own user may call. */
@@ -56,7 +56,8 @@ final class AccountAccess {
         }
         AccountState outline = owners.owner(use.account()).currentOutline();
         return new AccountUse(
-                use.account(), groups.withNames(groups.withGroups(use.actor()), outline.acls()));
+                use.account(),
+                guests.in(use.account(), outline, guests.groups().withGroups(use.actor())));
     }
 
     /** What the user may do in this state of the account. */
@@ -64,13 +65,17 @@ final class AccountAccess {
         return permissions(IdCodec.accountUse(accountId), state);
     }
 
-    /** Looks up the user's groups only if the account is shared with any. */
     private Permissions permissions(AccountUse use, AccountState state) {
+        return new Permissions(state, actor(use, state));
+    }
+
+    /** Looks up the user's groups only if the account is shared with any. */
+    Actor actor(AccountUse use, AccountState state) {
         boolean needsGroups =
                 use.actor() instanceof Actor.Guest
                         && state.mailboxes().stream().anyMatch(it -> !it.acl().groups().isEmpty());
-        Actor actor = needsGroups ? groups.withGroups(use.actor()) : use.actor();
-        return new Permissions(state, groups.withNames(actor, state.acls()));
+        Actor actor = needsGroups ? guests.groups().withGroups(use.actor()) : use.actor();
+        return guests.in(use.account(), state, actor);
     }
 
     /**

@@ -1,10 +1,10 @@
 package io.culver.mailbox.grpc;
 
-import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.sharing.Guests;
 import io.culver.mailbox.watch.Watches;
 import io.culver.model.AccountId;
 import io.culver.model.AccountNews;
@@ -74,13 +74,13 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
      */
     public ChangesGrpcService(
             AccountOwners owners,
-            Groups groups,
+            Guests guests,
             Watches watches,
             BiPredicate<AccountId, ModSeq> copyEndsAt,
             Executor threads) {
         this.copyEndsAt = copyEndsAt;
         this.owners = owners;
-        this.access = new AccountAccess(owners, groups);
+        this.access = new AccountAccess(owners, guests);
         this.watches = watches;
         this.threads = threads;
         streaming = new Streaming(threads);

@@ -1,7 +1,6 @@
 package io.culver.mailbox.grpc;
 
 import com.google.protobuf.ByteString;
-import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.domain.IdSet;
 import io.culver.mailbox.email.AttachedEmails;
@@ -10,6 +9,7 @@ import io.culver.mailbox.email.EmailViews;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.search.QueryEmails;
+import io.culver.mailbox.sharing.Guests;
 import io.culver.model.AccountUse;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
@@ -55,11 +55,11 @@ public final class EmailsGrpcService extends EmailsGrpc.EmailsImplBase {
 
     public EmailsGrpcService(
             AccountOwners owners,
-            Groups groups,
+            Guests guests,
             QueryEmails queries,
             AppendMessages appends,
             Streaming streaming) {
-        access = new AccountAccess(owners, groups);
+        access = new AccountAccess(owners, guests);
         changes = new EmailChangeCalls(owners, access, appends);
         views = new EmailViews(owners, queries);
         attached = new AttachedEmails(it -> owners.owner(it).kept());

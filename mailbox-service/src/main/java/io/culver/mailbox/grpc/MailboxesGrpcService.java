@@ -15,6 +15,7 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.CallOrigin;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.sharing.SharedListing;
+import io.culver.mailbox.standing.Pauses;
 import io.culver.model.AccessControlList;
 import io.culver.model.AccountId;
 import io.culver.model.AccountUse;
@@ -86,7 +87,7 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
 
     public MailboxesGrpcService(
             AccountOwners owners, AclIdentifiers identifiers, SharedListing shared) {
-        this.access = new AccountAccess(owners, identifiers.groups());
+        this.access = new AccountAccess(owners, identifiers.guests());
         this.identifiers = identifiers;
         this.shared = shared;
     }
@@ -329,7 +330,8 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
         MailboxName mailbox = NameCodec.mailboxName(request.getName());
         AccountState state = access.withoutCheck(request.getAccountId()).current();
         // before names are looked up
-        access.permissions(request.getAccountId(), state).require(mailbox, Right.ADMINISTER);
+        Actor actor = access.actor(IdCodec.accountUse(request.getAccountId()), state);
+        new Permissions(state, actor).require(mailbox, Right.ADMINISTER);
         AccountId owner = IdCodec.accountUse(request.getAccountId()).account();
         boolean isNegative = request.getIdentifier().startsWith(AclEntry.NEGATIVE);
         LoginName name = NameCodec.loginName(request.getIdentifier().substring(isNegative ? 1 : 0));
@@ -344,6 +346,10 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
                 change -> execute(request.getAccountId(), request, change));
         var answer = SetAclResponse.newBuilder();
         try {
+            if (actor instanceof Actor.Guest guest && guest.confirmed().isPresent()) {
+                // An administrator has confirmed their right to share.
+                account.executeTogether("confirm", commit -> Pauses.confirm(commit, asked));
+            }
             AccountState after = account.cached();
             identifiers
                     .leftBy(asked, after, access.permissions(request.getAccountId(), after))

@@ -1,10 +1,10 @@
 package io.culver.mailbox.grpc;
 
-import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.sharing.Guests;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.MailError;
@@ -29,8 +29,8 @@ public final class MaildropsGrpcService extends MaildropsGrpc.MaildropsImplBase 
     private final Streaming streaming;
 
     public MaildropsGrpcService(
-            AccountOwners owners, Groups groups, AccountUidls uidls, Streaming streaming) {
-        this.access = new AccountAccess(owners, groups);
+            AccountOwners owners, Guests guests, AccountUidls uidls, Streaming streaming) {
+        this.access = new AccountAccess(owners, guests);
         this.uidls = uidls;
         this.streaming = streaming;
     }

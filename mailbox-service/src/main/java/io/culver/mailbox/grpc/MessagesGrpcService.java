@@ -1,6 +1,5 @@
 package io.culver.mailbox.grpc;
 
-import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.contents.ActiveFilter;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.contents.DescribeContents;
@@ -13,6 +12,7 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.CallOrigin;
 import io.culver.mailbox.search.OrderMessages;
 import io.culver.mailbox.search.SearchMessages;
+import io.culver.mailbox.sharing.Guests;
 import io.culver.model.AccountId;
 import io.culver.model.AccountUse;
 import io.culver.model.MailboxId;
@@ -83,8 +83,8 @@ public final class MessagesGrpcService extends MessagesGrpc.MessagesImplBase {
             OrderMessages order) {}
 
     public MessagesGrpcService(
-            AccountOwners owners, Groups groups, UseCases useCases, Streaming streaming) {
-        this.access = new AccountAccess(owners, groups);
+            AccountOwners owners, Guests guests, UseCases useCases, Streaming streaming) {
+        this.access = new AccountAccess(owners, guests);
         this.append = useCases.append;
         this.filter = useCases.filter;
         this.fetch = useCases.fetch;

@@ -16,6 +16,7 @@ import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Permissions;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
+import io.culver.mailbox.standing.Pauses;
 import io.culver.model.AccessControlList;
 import io.culver.model.AccountId;
 import io.culver.model.AclEntry;
@@ -50,6 +51,7 @@ public final class AclIdentifiers {
     private final AccountDirectory directory;
     private final SharingRecords sharing;
     private final Groups groups;
+    private final Guests guests;
     private final Executor threads;
     private final AclUsers users;
 
@@ -60,21 +62,28 @@ public final class AclIdentifiers {
     /**
      * @param threads run reads that block
      */
-    public AclIdentifiers(AccountStore store, LoginsByAccountId names, Executor threads) {
+    public AclIdentifiers(
+            AccountStore store, LoginsByAccountId names, Pauses pauses, Executor threads) {
         this(
                 store,
+                new Guests(new Groups(store), pauses::ofShares),
                 new AclUsers(store.directory(), it -> names.find(it).map(PastNames::current)),
                 threads);
     }
 
-    /** For a store in which no account is renamed. */
+    /** For a store in which no account is renamed or disabled. */
     public AclIdentifiers(AccountStore store, Executor threads) {
-        this(store, new AclUsers(store.directory(), _ -> Optional.empty()), threads);
+        this(
+                store,
+                new Guests(new Groups(store)),
+                new AclUsers(store.directory(), _ -> Optional.empty()),
+                threads);
     }
 
-    private AclIdentifiers(AccountStore store, AclUsers users, Executor threads) {
+    private AclIdentifiers(AccountStore store, Guests guests, AclUsers users, Executor threads) {
+        this.guests = guests;
         this.users = users;
-        this.groups = new Groups(store);
+        this.groups = guests.groups();
         this.directory = store.directory();
         this.sharing = store.sharing();
         this.threads = threads;
@@ -93,6 +102,10 @@ public final class AclIdentifiers {
 
     public AclUsers users() {
         return users;
+    }
+
+    public Guests guests() {
+        return guests;
     }
 
     /** Who is in which group. */

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 /** Lists what accounts of this node share with a user, so that LIST need not call each of them. */
 public final class SharedListing {
     private final AccountOwners owners;
-    private final Groups groups;
+    private final Guests guests;
     private final Predicate<AccountId> belongsElsewhere;
     private final Executor threads;
 
@@ -29,10 +29,10 @@ public final class SharedListing {
      */
     public SharedListing(
             AccountOwners owners,
-            Groups groups,
+            Guests guests,
             Predicate<AccountId> belongsElsewhere,
             Executor threads) {
-        this.groups = groups;
+        this.guests = guests;
         this.owners = owners;
         this.belongsElsewhere = belongsElsewhere;
         this.threads = threads;
@@ -64,7 +64,7 @@ public final class SharedListing {
         }
         try {
             var state = owners.owner(owner.account()).current();
-            Actor named = groups.withNames(actor, state.acls());
+            Actor named = guests.in(owner.account(), state, actor);
             return new Listed(owner, Optional.of(new Permissions(state, named).list()));
         } catch (MailException _) { // the call for the account returns the reason
             return new Listed(owner, Optional.empty());

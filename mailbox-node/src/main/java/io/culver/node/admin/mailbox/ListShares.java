@@ -125,7 +125,7 @@ public record ListShares(
     private static List<ListedMailbox> listed(Call<MailboxTopic> on, AccountId owner, Actor guest) {
         try {
             AccountState state = on.topic().owners().owner(owner).currentOutline();
-            return new Permissions(state, on.accounts().groups().withNames(guest, state.acls()))
+            return new Permissions(state, on.topic().identifiers().guests().in(owner, state, guest))
                     .list();
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.NO_SUCH_ACCOUNT);

@@ -6,6 +6,7 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.standing.Pauses;
 import io.culver.model.AccountId;
 import io.culver.node.admin.sender.Delegates;
 import io.culver.node.admin.sender.SendingRights;
@@ -22,6 +23,7 @@ import java.util.Map;
 public record MailboxTopic(
         AccountOwners owners,
         AclIdentifiers identifiers,
+        Pauses pauses,
         Access access,
         OwnPassword ownPassword,
         GivenShares given,
@@ -52,6 +54,7 @@ public record MailboxTopic(
         return new MailboxTopic(
                 core.mail().owners(),
                 core.mail().identifiers(),
+                core.mail().pauses(),
                 access.access(),
                 access.ownPassword(),
                 givenShares(core),

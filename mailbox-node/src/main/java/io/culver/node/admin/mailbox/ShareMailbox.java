@@ -6,6 +6,7 @@ import io.culver.mailbox.domain.Permissions;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.standing.Pauses;
 import io.culver.model.AccountId;
 import io.culver.model.AclIdentifier;
 import io.culver.model.Actor;
@@ -96,10 +97,28 @@ public record ShareMailbox(
                         with.isNegative(),
                         new RightsChange.Replace(rights.rights()));
         AccountOwner owner = on.topic().owners().owner(mailboxes.account());
-        identifiers.change(request, owner, account, state, mailboxes::change);
+        boolean confirms =
+                !on.caller().owns(mailboxes.account())
+                        && on.topic().pauses().afresh(on.accounts().names().entry(account)).isOn();
+        identifiers.change(
+                request,
+                owner,
+                account,
+                state,
+                confirms ? _ -> giveConfirmed(owner, request) : mailboxes::change);
         AccountState after = owner.cached();
         return new Changed(
                 identifiers.leftBy(request, after, new Permissions(after, new Actor.Owner())));
+    }
+
+    /** What an administrator sets is not paused. */
+    private static void giveConfirmed(AccountOwner owner, Request.SetAcl request) {
+        owner.executeTogether(
+                "rights",
+                commit -> {
+                    commit.add(request);
+                    Pauses.confirm(commit, request);
+                });
     }
 
     private static void requireExisting(AclIdentifier identifier) {

@@ -65,7 +65,7 @@ public record JmapTopic(
                         rights,
                         counts,
                         core.mail().owners(),
-                        core.mail().identifiers().groups(),
+                        core.mail().identifiers().guests(),
                         new ReadContents(
                                 core.mail().store(), core.threads(), core.mail().damages()),
                         node.clock(),

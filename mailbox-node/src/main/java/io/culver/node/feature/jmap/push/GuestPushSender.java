@@ -92,7 +92,9 @@ public final class GuestPushSender implements LogReceiver {
 
     /** Reads the guest's groups and rights each time, also for a retry. */
     private void push(Visit visit, Set<SharedChange> changes, OwedPushes owed) {
-        Actor.Guest guest = guests.actor(visit.guest, changes.stream().flatMap(SharedChange::acls));
+        Actor.Guest guest =
+                guests.actor(
+                        visit.account, visit.guest, changes.stream().flatMap(SharedChange::acls));
         Set<String> types =
                 changes.stream()
                         .filter(it -> it.concerns(guest))

@@ -2,7 +2,6 @@ package io.culver.node.feature.jmap.push;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Permissions;
@@ -209,7 +208,7 @@ public final class PushGuests {
         }
         AccountOwner owner = environment.owners().owner(account);
         AccountState state = owner.currentOutline();
-        if (new Permissions(state, actor(guest.id(), state.acls())).hasAnywhere(Right.READ)
+        if (new Permissions(state, actor(account, guest.id(), state.acls())).hasAnywhere(Right.READ)
                 && add(account, guest)
                 && !PushMark.GUESTS.lasts(state, guest.until)) {
             PushMark.GUESTS.set(owner, subscriptions.now());
@@ -217,9 +216,11 @@ public final class PushGuests {
     }
 
     /** Reads their groups, and the names that these lists deny something. */
-    Actor.Guest actor(AccountId guest, Stream<AccessControlList> lists) {
-        Groups groups = identifiers.groups();
-        return groups.withNames(new Actor.Guest(guest, groups.of(guest)), lists);
+    Actor.Guest actor(AccountId account, AccountId guest, Stream<AccessControlList> lists) {
+        AccountState state = environment.owners().owner(account).cachedOutline();
+        return identifiers
+                .guests()
+                .in(account, state, new Actor.Guest(guest, identifiers.groups().of(guest)), lists);
     }
 
     /** Returns false if there is no room. Writes once a day for a guest, and for a new suffix. */

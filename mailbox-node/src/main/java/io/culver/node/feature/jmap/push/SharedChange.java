@@ -22,6 +22,7 @@ record SharedChange(String type, Optional<OfMailbox> mailbox) {
 
     /** What an entry has done to one mailbox. One that does not exist gives no rights. */
     record OfMailbox(
+            MailboxId id,
             AccessControlList before,
             AccessControlList after,
             boolean isRenamed,
@@ -30,6 +31,7 @@ record SharedChange(String type, Optional<OfMailbox> mailbox) {
             Optional<MailboxState> before = entry.before().mailbox(id);
             Optional<MailboxState> after = entry.after().mailbox(id);
             return new OfMailbox(
+                    id,
                     before.map(MailboxState::acl).orElse(AccessControlList.NONE),
                     after.map(MailboxState::acl).orElse(AccessControlList.NONE),
                     !before.map(MailboxState::name).equals(after.map(MailboxState::name)),
@@ -38,8 +40,8 @@ record SharedChange(String type, Optional<OfMailbox> mailbox) {
         }
 
         boolean concerns(Actor guest, String type) {
-            Rights had = shown(before.rightsOf(guest));
-            Rights has = shown(after.rightsOf(guest));
+            Rights had = shown(before.rightsOf(guest, id));
+            Rights has = shown(after.rightsOf(guest, id));
             boolean reads = has.contains(Right.READ);
             if (isModified && reads) {
                 return true;
@@ -76,6 +78,7 @@ record SharedChange(String type, Optional<OfMailbox> mailbox) {
         return mailboxes
                 .map(it -> OfMailbox.of(entry, it))
                 .filter(it -> !it.before.isEmpty() || !it.after.isEmpty())
+                .filter(it -> it.isRenamed || it.isModified || !it.before.equals(it.after))
                 .distinct()
                 .map(Optional::of)
                 .flatMap(mailbox -> Stream.of(types).map(it -> new SharedChange(it, mailbox)));

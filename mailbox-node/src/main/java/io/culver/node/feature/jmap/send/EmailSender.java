@@ -1,11 +1,11 @@
 package io.culver.node.feature.jmap.send;
 
-import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.contents.ReadContents;
 import io.culver.mailbox.email.EmailViews;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.CallOrigin;
+import io.culver.mailbox.sharing.Guests;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.ContentRange;
@@ -42,7 +42,7 @@ public record EmailSender(
         SendingRights rights,
         SentCounts counts,
         AccountOwners owners,
-        Groups groups,
+        Guests guests,
         ReadContents contents,
         Clock clock,
         MeterRegistry meters) {
@@ -170,9 +170,10 @@ public record EmailSender(
         if (!rights.delegates().has(account, user)) {
             throw new SetError("forbiddenToSend", "The user may not send for this account");
         }
-        return groups.withNames(
-                new Actor.Guest(user, groups.of(user)),
-                owners.owner(account).currentOutline().acls());
+        return guests.in(
+                account,
+                owners.owner(account).currentOutline(),
+                new Actor.Guest(user, guests.groups().of(user)));
     }
 
     private MailEnvelope checked(MailEnvelope envelope, Identity login) {

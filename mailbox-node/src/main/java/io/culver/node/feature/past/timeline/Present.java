@@ -50,7 +50,7 @@ public final class Present {
 
     /** Whether the user may read, insert and delete messages. */
     boolean mayUse(MailboxState mailbox) {
-        return NEEDED.stream().allMatch(mailbox.acl().rightsOf(actor)::contains);
+        return NEEDED.stream().allMatch(mailbox.rightsOf(actor)::contains);
     }
 
     boolean mayRead(MailboxState mailbox) {
@@ -103,7 +103,7 @@ public final class Present {
     }
 
     private boolean has(MailboxState mailbox, Right right) {
-        return mailbox.acl().rightsOf(actor).contains(right);
+        return mailbox.rightsOf(actor).contains(right);
     }
 
     private boolean mayCreate(MailboxName name) {

@@ -90,7 +90,7 @@ public final class Reading {
 
     private Present present(AccountState state, Source source) {
         return new Present(
-                state, timelines.identifiers().groups().withNames(source.actor, state.acls()));
+                state, timelines.identifiers().guests().in(source.account, state, source.actor));
     }
 
     private Allowed allowed(Source source) {
