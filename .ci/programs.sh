@@ -66,6 +66,8 @@ packages=(
     mpop neomutt notmuch offlineimap3 python3 python3-venv roundcube-core roundcube-sqlite3 swaks thunderbird tmux xvfb
     # Dovecot, which tests compare with and import from, and Postfix.
     dovecot-imapd dovecot-sieve postfix
+    # OpenLDAP, with its schemas and modules in their usual places.
+    slapd
     # Faults of disks and networks; hashes and certificates.
     e2fsprogs exfat-fuse exfatprogs gcc iproute2 iptables libc6-dev libsodium23 openssl procps
     # Linters for Python and for shell scripts.

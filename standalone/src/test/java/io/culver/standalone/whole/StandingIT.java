@@ -1,0 +1,131 @@
+package io.culver.standalone.whole;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.culver.accounts.source.Leavers;
+import io.culver.standalone.Commands;
+import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.proof.Proof;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Changes in OpenLDAP, and commands at one mailbox node, end access at both. Each node has a front
+ * end that uses only it.
+ */
+@Proof
+@Timeout(600)
+class StandingIT {
+    private static final String SECRET = CulverProcess.PASSWORD;
+    private static final String STAFF = "dn: cn=staff," + OpenLdap.BASE;
+
+    private final List<Integer> nodes = List.of(CulverProcess.freePort(), CulverProcess.freePort());
+    private final List<Integer> fronts =
+            List.of(CulverProcess.freePort(), CulverProcess.freePort());
+    @TempDir private Path folder;
+
+    @Test
+    void bothNodesFollowTheDirectoryAndTheAdministrator() throws Exception {
+        try (var ldap = new OpenLdap(folder.resolve("ldap"));
+                var cluster = new Cluster(folder, CassandraNode.shared(), "standing")) {
+            cluster.configure(
+                    "ldap: {servers: '%s', start-tls: false, base: '%s', groups-attribute: memberOf}"
+                            .formatted(ldap.address(), OpenLdap.BASE));
+            for (int i = 0; i < nodes.size(); i++) {
+                cluster.startMailbox(nodes.get(i));
+                cluster.startFrontend(nodes.get(i), fronts.get(i));
+            }
+            for (String user : List.of("bob", "grace", "early")) {
+                ldap.addUser(user, SECRET);
+                run("account add " + user + " --none");
+            }
+            ldap.change(
+                    STAFF,
+                    "changetype: add",
+                    "objectClass: groupOfNames",
+                    "cn: staff",
+                    "member: " + OpenLdap.user("bob"));
+            assertThatANewcomerIsRefused(ldap);
+            assertThatDisablingPausesShares();
+            assertThatAccessOutlastsAnOutageButNoRemoval(ldap);
+        }
+    }
+
+    private void assertThatANewcomerIsRefused(OpenLdap ldap) throws Exception {
+        ldap.change("dn: " + OpenLdap.user("early"), "changetype: delete");
+        ldap.addUser("early", SECRET);
+        assertEquals(0, opening("early", SECRET, "INBOX"));
+    }
+
+    private void assertThatDisablingPausesShares() {
+        run("mailbox share alice INBOX --with=$staff --rights=lr");
+        assertEquals(2, opening("bob", SECRET, "Other Users/alice/INBOX"));
+        run("account disable alice");
+        assertEquals(0, opening("bob", SECRET, "Other Users/alice/INBOX"));
+        run("mailbox share alice Sent --with=$staff --rights=lr");
+        assertEquals(2, opening("bob", SECRET, "Other Users/alice/Sent"));
+        assertEquals(0, opening("bob", SECRET, "Other Users/alice/INBOX"));
+    }
+
+    private void assertThatAccessOutlastsAnOutageButNoRemoval(OpenLdap ldap) throws Exception {
+        String phone = run("account app-password add bob phone").strip();
+        run("mailbox share grace INBOX --with=bob --rights=lr");
+        ldap.close();
+        run("mailbox share grace Sent --with=bob --rights=lr"); // asks the directory in vain
+        assertEquals(2, opening("bob", phone, "Other Users/alice/Sent"));
+        assertEquals(2, opening("bob", phone, "Other Users/grace/INBOX"));
+
+        ldap.start();
+        ldap.change(
+                STAFF,
+                "changetype: modify",
+                "replace: member",
+                "member: " + OpenLdap.user("early"));
+        ldap.change("dn: " + OpenLdap.user("grace"), "changetype: delete");
+        awaitClosed(phone, "Other Users/alice/Sent");
+        awaitClosed(phone, "Other Users/grace/INBOX");
+        assertEquals(2, opening("bob", phone, "INBOX"));
+    }
+
+    /** A node asks a directory that was away again after a minute, and keeps an answer as long. */
+    private void awaitClosed(String phone, String mailbox) {
+        long end = System.nanoTime() + Leavers.KEPT.multipliedBy(3).toNanos();
+        while (opening("bob", phone, mailbox) > 0) {
+            assertTrue(System.nanoTime() - end < 0, mailbox + " is still open");
+            LockSupport.parkNanos(Duration.ofSeconds(3).toNanos());
+        }
+    }
+
+    /** The number of nodes at which a new login opens the mailbox. */
+    private int opening(String user, String password, String mailbox) {
+        int count = 0;
+        for (int port : fronts) {
+            try (var client =
+                    ImapClient.connect(
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
+                client.read();
+                if (client.login(user, password).isOk()
+                        && client.command("EXAMINE " + ImapClient.quoted(mailbox)).isOk()) {
+                    count++;
+                }
+            }
+        }
+        return count;
+    }
+
+    @CanIgnoreReturnValue
+    private String run(String command) {
+        Path data = Cluster.data(folder, "mailbox", nodes.getFirst(), 0);
+        return Commands.output(0, (command + " --data=" + data).split(" ", -1));
+    }
+}
