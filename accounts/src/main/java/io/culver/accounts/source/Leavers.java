@@ -164,8 +164,7 @@ public final class Leavers {
     }
 
     private Presence judge(DirectoryEntry user, Set<Entry> entries) {
-        Set<String> ids = Entry.idsOf(entries);
-        Set<String> linked = links.linkOnce(user.account(), () -> ids);
+        Set<String> linked = linked(user, entries);
         List<Entry> own =
                 entries.stream()
                         .filter(it -> linked.isEmpty() || linked.contains(it.id()))
@@ -178,6 +177,16 @@ public final class Leavers {
             return Presence.PRESENT; // a directory that hides its ids proves nothing
         }
         return linked.isEmpty() ? withoutLink() : Presence.GONE;
+    }
+
+    /** Links the account if it is not, and the store takes writes. */
+    private Set<String> linked(DirectoryEntry user, Set<Entry> entries) {
+        Set<String> linked = links.of(user.account());
+        if (!linked.isEmpty() || Entry.idsOf(entries).isEmpty()) {
+            return linked;
+        }
+        write(user, () -> link(user.account(), entries));
+        return links.of(user.account());
     }
 
     private Presence withoutLink() {
