@@ -411,6 +411,42 @@ class JmapPushTest extends JmapFixture {
     }
 
     @Test
+    void neitherShowsNorPushesAPausedShare() throws Exception {
+        JmapUser bob = JmapUser.add(api, root);
+        JmapUser writer = JmapUser.add(api, root);
+        ada.imap("SETACL INBOX " + bob.name() + " lr", "SETACL Sent " + bob.name() + " lr");
+        subscribe(bob, at("/") + ", types: ['EmailDelivery']");
+        enter(bob);
+        api.call(root, "account disable", "account", ada.name()).ok();
+        share("INBOX", writer, "lri");
+        share("Sent", writer, "lri");
+        share("Sent", bob, "lr");
+        assertEquals(
+                List.of("Sent"), bob.in(ada).call("Mailbox/get", "").findValuesAsString("name"));
+
+        writer.append("\"Other Users/" + ada.name() + "/INBOX\"", "A: b\n\n");
+        bob.append("INBOX", "A: b\n\n");
+        assertPushed(bob, "EmailDelivery");
+        writer.append("\"Other Users/" + ada.name() + "/Sent\"", "A: b\n\n");
+        assertPushed(bob.in(ada), "EmailDelivery");
+    }
+
+    private void share(String mailbox, JmapUser with, String rights) {
+        api.call(
+                        root,
+                        "mailbox share",
+                        "account",
+                        ada.name(),
+                        "mailbox",
+                        mailbox,
+                        "with",
+                        with.name(),
+                        "rights",
+                        rights)
+                .ok();
+    }
+
+    @Test
     void repeatsARefusedVerification() throws Exception {
         service.statuses.add(507);
         String id = ada.create(TYPE, at("/"));

@@ -78,7 +78,7 @@ class StandingIT {
     }
 
     private void assertThatAccessOutlastsAnOutageButNoRemoval(OpenLdap ldap) throws Exception {
-        String phone = run("account app-password add bob phone").strip();
+        String phone = run("account app-password add bob phone").lines().findFirst().orElseThrow();
         run("mailbox share grace INBOX --with=bob --rights=lr");
         ldap.close();
         run("mailbox share grace Sent --with=bob --rights=lr"); // asks the directory in vain
