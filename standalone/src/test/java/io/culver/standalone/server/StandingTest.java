@@ -175,6 +175,9 @@ class StandingTest {
                             && reads(bob, "ada/Sent/new")
                             && reads(carol, "ada/Sent"));
             assertFalse(reads(bob, "ada/INBOX"));
+            assertTrue(
+                    Commands.output(0, "mailbox", "shares", "ada", "--data=" + data)
+                            .contains("is gone: 1 of these shares"));
 
             run("account enable ada");
             assertTrue(reads(bob, "ada/INBOX"));

@@ -47,13 +47,15 @@ public record ListShares(
      * Pages have first all that is given, then all that is received.
      *
      * @param senders who may send under the account's addresses; on the first page
+     * @param paused how many of all given shares are paused, if any; on the first page
      */
     public record Listed(
             List<Share> given,
             List<Received> received,
             List<LoginName> senders,
             Optional<String> next,
-            List<KeyedRight> keyed) {}
+            List<KeyedRight> keyed,
+            Optional<Long> paused) {}
 
     /** A mailbox of another account, with the rights that all entries together give. */
     public record Received(LoginName owner, MailboxName mailbox, RightLetters rights) {}
@@ -70,7 +72,8 @@ public record ListShares(
                     }
                 };
         Function<MailboxState, List<Share>> lister = Share.lister(on);
-        for (MailboxState mailbox : own.current().mailboxes()) {
+        AccountState state = own.current();
+        for (MailboxState mailbox : state.mailboxes()) {
             List<Share> shares = lister.apply(mailbox);
             for (int i = 0; i < shares.size(); i++) {
                 // The key is shown, so it has no name that the caller may not see.
@@ -91,7 +94,8 @@ public record ListShares(
                 page.size() > size ? Optional.of(keys.getLast()) : Optional.empty(),
                 after.isEmpty()
                         ? KeyedRight.allOf(account, on).keySet().stream().limit(Paged.MOST).toList()
-                        : List.of());
+                        : List.of(),
+                after.isEmpty() ? Share.paused(on, account, state, _ -> true) : Optional.empty());
     }
 
     /** Reads one owner after the other, and only those that the page needs. */
@@ -144,6 +148,7 @@ public record ListShares(
         listed.given()
                 .forEach(it -> out.line("%s: %s for %s", it.mailbox(), it.rights(), it.with()));
         listed.given().forEach(it -> it.noteNewHolder(out));
+        Share.notePaused(listed.paused(), account, out);
         listed.received()
                 .forEach(it -> out.line("%s: %s from %s", it.mailbox(), it.rights(), it.owner()));
     }

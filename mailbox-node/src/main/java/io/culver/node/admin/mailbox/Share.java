@@ -2,8 +2,10 @@ package io.culver.node.admin.mailbox;
 
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.sharing.AclUsers;
+import io.culver.mailbox.standing.AccountPause;
 import io.culver.model.AccountId;
 import io.culver.model.AclEntry;
 import io.culver.model.AclIdentifier;
@@ -60,6 +62,29 @@ public record Share(
                             it -> directory.findQuickly(it).map(DirectoryEntry::account));
             return holder.isPresent() && !holder.equals(user.account());
         };
+    }
+
+    /**
+     * The number of an account's shares that are paused in the chosen mailboxes; absent for none.
+     */
+    static Optional<Long> paused(
+            Call<MailboxTopic> on,
+            LoginName account,
+            AccountState state,
+            Predicate<MailboxName> isChosen) {
+        AccountPause pause = on.topic().pauses().of(on.accounts().find(account), account, state);
+        return Optional.of(
+                        pause.shares().stream()
+                                .filter(it -> isChosen.test(it.mailbox().name()))
+                                .count())
+                .filter(it -> it > 0);
+    }
+
+    static void notePaused(Optional<Long> count, LoginName account, Output out) {
+        count.ifPresent(it ->
+                out.note(
+                        "paused, as the account's user is gone: %s of these shares; 'account confirm %s --dry-run' names them"
+                                .formatted(it, account)));
     }
 
     /** Programs read the lines of a list, so this is a note beside them. */
