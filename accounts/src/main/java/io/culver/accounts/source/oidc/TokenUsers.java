@@ -109,13 +109,12 @@ record TokenUsers(
                     Stream.of("aud", "azp", "appid", "client_id")
                             .map(it -> String.valueOf(token.get(it)))
                             .toList();
+            Optional<LinkedSubjects.Subject> ofClient =
+                    id(token, "sub")
+                            .map(it -> new LinkedSubjects.Subject(issuer, client.toString(), it));
             return id(token, "oid")
                     .map(it -> new LinkedSubjects.Subject(issuer, it))
-                    .or(() ->
-                            id(token, "sub")
-                                    .map(it ->
-                                            new LinkedSubjects.Subject(
-                                                    issuer, client.toString(), it)));
+                    .or(() -> ofClient);
         }
         boolean isOfOkta =
                 token.containsKey("uid")
