@@ -74,7 +74,7 @@ class ThreadsTest {
                     "adapts gRPC or Micronaut's health checks",
                     List.of("NamedNodes", "Readiness", "Reconnection", "VirtualThreadsIndicator"),
                     "waits for the end of a process",
-                    List.of("TemporaryCassandra", "WorkerMain"),
+                    List.of("TemporaryCassandra"),
                     "runs Lucene's work on its bounded pools, or waits for it",
                     List.of(
                             "Cancellation",

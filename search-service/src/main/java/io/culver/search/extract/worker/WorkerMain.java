@@ -18,6 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * The main class of a worker. Reads documents from standard input and writes the text of each to
@@ -46,8 +50,8 @@ public final class WorkerMain {
      *
      * @param arguments the longest text, in characters
      */
-    public static void main(String[] arguments) throws IOException {
-        endWithParent();
+    public static void main(String[] arguments)
+            throws IOException, InterruptedException, ExecutionException {
         refuseNetwork();
         var out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out));
         System.setOut(System.err); // keeps output of libraries out of the responses
@@ -58,33 +62,33 @@ public final class WorkerMain {
                 .run();
     }
 
-    private static void endWithParent() {
-        ProcessHandle.current()
-                .parent()
-                .ifPresent(parent -> {
-                    var _ = parent.onExit().thenRun(() -> WorkerExit.ORPHAN.halt());
-                });
-    }
-
-    /** Documents can refer to others by URL, which must never be fetched. */
+    /** Documents can refer to others by URL, which must not be fetched even without a sandbox. */
     private static void refuseNetwork() {
         URL.setURLStreamHandlerFactory(
                 protocol -> LOCAL.contains(protocol) ? null : new NoNetwork());
     }
 
-    private void run() throws IOException {
+    private void run() throws IOException, InterruptedException, ExecutionException {
+        ExecutorService listener =
+                Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
         new DocumentText("", Optional.empty()).writeTo(out); // reports that the worker is ready
+        DocumentHead head = nextHead();
         while (true) {
-            DocumentHead head;
-            try {
-                head = DocumentHead.readFrom(in);
-            } catch (EOFException _) {
-                return;
-            }
             receive();
+            // Listening meanwhile ends a worker that a document keeps busy when its server dies.
+            Future<DocumentHead> next = listener.submit(this::nextHead);
             DocumentText text = answer(head);
             Files.delete(spool); // users' documents must not stay on the disk
             text.writeTo(out);
+            head = next.get();
+        }
+    }
+
+    private DocumentHead nextHead() throws IOException {
+        try {
+            return DocumentHead.readFrom(in);
+        } catch (EOFException _) {
+            throw WorkerExit.ORPHAN.halt();
         }
     }
 
