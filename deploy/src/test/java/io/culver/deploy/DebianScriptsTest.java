@@ -68,6 +68,18 @@ class DebianScriptsTest {
                         .contains("ReadWritePaths=-/var/backups/culver"));
     }
 
+    /** The sandbox of workers needs these calls beyond {@code @system-service}. */
+    @Test
+    void theServiceMayCallLandlock() throws IOException {
+        List<String> filter =
+                Files.readAllLines(Path.of("debian/culver.service")).stream()
+                        .filter(it -> it.startsWith("SystemCallFilter="))
+                        .toList();
+        assertEquals(
+                "SystemCallFilter=landlock_create_ruleset landlock_add_rule landlock_restrict_self",
+                filter.getLast());
+    }
+
     /** So that {@code serve --check} works before the service has run. */
     @Test
     void makeTheDataDirectoryUnlessItExists() throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package io.culver.search.extract;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.search.extract.sandbox.Confinement;
 import io.culver.search.extract.wire.DocumentHead;
 import io.culver.search.extract.wire.DocumentText;
 import io.culver.search.extract.wire.SkipReason;
@@ -69,11 +70,15 @@ final class Worker implements Closeable {
      * @param timer kills the worker when it takes too long
      */
     static Worker start(
-            WorkerSettings settings, boolean isOptimized, ScheduledExecutorService timer)
+            WorkerSettings settings,
+            Confinement confinement,
+            boolean isOptimized,
+            ScheduledExecutorService timer)
             throws IOException {
         var scratch = ScratchDirectory.create(settings.directory());
         try {
-            Process process = WorkerCommand.start(settings, scratch.path(), isOptimized);
+            Process process =
+                    WorkerCommand.start(settings, confinement, scratch.path(), isOptimized);
             return new Worker(scratch, process, isOptimized, timer);
         } catch (IOException e) {
             scratch.close();

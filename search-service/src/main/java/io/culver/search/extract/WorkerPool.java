@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.search.extract.sandbox.Confinement;
 import io.culver.search.extract.wire.DocumentText;
 import io.culver.search.extract.wire.SkipReason;
 import io.culver.search.limits.SearchLimits;
@@ -28,6 +29,7 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(WorkerPool.class);
 
     private final WorkerSettings settings;
+    private final SandboxTrial sandbox;
     private final ScheduledExecutorService timer;
 
     /** Fair, so that an account with many documents does not block others. */
@@ -56,7 +58,12 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
      * @param timer kills workers that take too long
      */
     public WorkerPool(WorkerSettings settings, ScheduledExecutorService timer) {
+        this(settings, SandboxTrial.OF_THIS_PROCESS, timer);
+    }
+
+    WorkerPool(WorkerSettings settings, SandboxTrial sandbox, ScheduledExecutorService timer) {
         this.settings = settings;
+        this.sandbox = sandbox;
         this.timer = timer;
         this.permits = new Semaphore(settings.count(), true);
         try {
@@ -149,7 +156,7 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
         }
         Worker started;
         try {
-            started = start();
+            started = start(sandbox.run());
         } catch (IOException e) {
             log.atWarn()
                     .setCause(e)
@@ -171,9 +178,9 @@ public final class WorkerPool implements DocumentReader, AutoCloseable {
     }
 
     /** Synchronized with {@link #close}, so that no process is left behind. */
-    private synchronized Worker start() throws IOException {
+    private synchronized Worker start(Confinement confinement) throws IOException {
         refuseIfClosed();
-        Worker started = Worker.start(settings, isBusy, timer);
+        Worker started = Worker.start(settings, confinement, isBusy, timer);
         isBusy = false;
         running.add(started);
         return started;

@@ -1,10 +1,12 @@
 package io.culver.search.extract;
 
+import io.culver.search.extract.sandbox.Confinement;
 import io.culver.search.extract.wire.DocumentHead;
 import io.culver.search.extract.wire.DocumentText;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -21,6 +23,10 @@ final class ReadByWorkers implements AutoCloseable {
 
     ReadByWorkers(WorkerSettings settings) {
         workers = new WorkerPool(settings, timer);
+    }
+
+    ReadByWorkers(WorkerSettings settings, Confinement confinement) {
+        workers = new WorkerPool(settings, new SandboxTrial(Optional.of(confinement)), timer);
     }
 
     /** Reads a document under a new key. */
