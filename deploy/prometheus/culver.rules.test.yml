@@ -443,6 +443,7 @@ tests:
     input_series:
       - {series: 'culver_cluster_symptom{job="culver", instance="a", kind="slow", part="mailbox", name="b:7143"}', values: '1x10'}
       - {series: 'culver_cluster_symptom{job="culver", instance="b", kind="avoided", part="mailbox", name="b:7143"}', values: '1x10'}
+      - {series: 'culver_cluster_symptom{job="culver", instance="a", kind="unconfined", part="search", name="t:7145"}', values: '1x10'}
       - {series: 'culver_cluster_symptom{job="culver", instance="a", kind="clock", part="search", name="s:7145"}', values: '1x10'}
     alert_rule_test:
       - {alertname: CulverPartSlow, eval_time: 2m, exp_alerts: []}

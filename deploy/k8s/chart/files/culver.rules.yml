@@ -96,7 +96,7 @@ groups:
           runbook: docs/operating/repair.md#missing-processes
       - alert: CulverPartSlow
         expr: >-
-          max by (job, namespace, part, name) (culver_cluster_symptom{kind!="clock"}) > 0
+          max by (job, namespace, part, name) (culver_cluster_symptom{kind!~"clock|unconfined"}) > 0
         for: 3m
         labels: {severity: warning}
         annotations:

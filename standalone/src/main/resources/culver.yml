@@ -467,6 +467,9 @@ culver:
     # processes read them, each with up to 256 MiB of heap. See
     # docs/operating/search-nodes.md#search-in-attachments.
     attachments: true
+    # Whether `cluster check` accepts that the kernel cannot confine these processes. Where it can, they are
+    # confined all the same. See docs/operating/search-nodes.md#the-sandbox.
+    allow-unconfined-workers: false
     # When new mail is indexed: `eager` indexes it in batches of a hundred messages, `lazy` at the account's
     # next search. See docs/reference/search.md#indexes.
     indexing: eager

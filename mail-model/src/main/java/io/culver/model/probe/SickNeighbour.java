@@ -5,7 +5,8 @@ import java.util.Comparator;
 /**
  * A fault of something outside Culver's processes, which perhaps only one of them has noticed.
  *
- * @param name of the bucket or receiver, or the setting and fingerprint of the key; otherwise empty
+ * @param name of the bucket or receiver, or the setting and fingerprint of the key, or the feature
+ *     that the kernel lacks; otherwise empty
  */
 public record SickNeighbour(Kind kind, String name) implements Comparable<SickNeighbour> {
     private static final Comparator<SickNeighbour> ORDER =
@@ -18,7 +19,9 @@ public record SickNeighbour(Kind kind, String name) implements Comparable<SickNe
         FAILING_LDAP,
         SLOW_LDAP,
         SLOW_RELAY,
-        SLOW_WEBHOOK
+        SLOW_WEBHOOK,
+        /** The kernel cannot confine the workers that read documents. */
+        NO_SANDBOX
     }
 
     public static SickNeighbour of(Kind kind) {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
 
 /**
  * The gRPC service {@code culver.mailbox.v1.Probes}. Its methods run on the threads of the network
@@ -37,7 +38,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
     private final Set<Prober> streams = ConcurrentHashMap.newKeySet();
     private volatile Map<String, String> avoided = Map.of();
     private volatile Optional<StoreCondition> store = Optional.empty();
-    private volatile List<SickNeighbour> sickNeighbours = List.of();
+    private volatile Supplier<List<SickNeighbour>> sickNeighbours = List::of;
     private volatile boolean isClosed;
 
     /**
@@ -81,7 +82,13 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
      * names it.
      */
     public void report(List<SickNeighbour> neighbours) {
-        sickNeighbours = List.copyOf(neighbours);
+        List<SickNeighbour> copy = List.copyOf(neighbours);
+        report(() -> copy);
+    }
+
+    /** The same for a source that each probe asks. It must not block. */
+    public void report(Supplier<List<SickNeighbour>> neighbours) {
+        sickNeighbours = neighbours;
     }
 
     /** The nodes that callers of this node avoid, each with one of these callers. */
@@ -112,7 +119,7 @@ public final class ProbeService extends ProbesGrpc.ProbesImplBase {
                         .setNumber(request.getNumber())
                         .setTimeMillis(clock.millis())
                         .setPadding(request.getPadding())
-                        .addAllSickNeighbours(SickNeighbourCodec.encode(sickNeighbours));
+                        .addAllSickNeighbours(SickNeighbourCodec.encode(sickNeighbours.get()));
         store.ifPresent(it -> response.setStore(it.encode()));
         avoided.forEach(
                 (node, caller) -> response.addAvoidedBuilder().setNode(node).setCaller(caller));

@@ -45,6 +45,7 @@ final class SickNeighbourCodec {
             case SLOW_LDAP -> SLOW + "ldap";
             case SLOW_RELAY -> SLOW + "relay";
             case SLOW_WEBHOOK -> SLOW + "webhook";
+            case NO_SANDBOX -> "sandbox";
         };
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The codes are those that nodes of 0.7 send and read. */
+/** The codes never change, as nodes of other releases send and read them. */
 class SickNeighbourCodecTest {
     @ParameterizedTest
     @CsvSource({
@@ -18,6 +18,7 @@ class SickNeighbourCodecTest {
         "FAILING_LDAP, '', ldap",
         "SLOW_LDAP, '', slow ldap",
         "SLOW_RELAY, '', slow relay",
+        "NO_SANDBOX, Landlock, sandbox Landlock",
         "SLOW_WEBHOOK, crm, slow webhook crm"
     })
     void nodesReportEachKindByItsCode(Kind kind, String name, String sent) {

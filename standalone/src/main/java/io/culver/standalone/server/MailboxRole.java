@@ -17,6 +17,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.QuotaLimits;
 import io.culver.model.Release;
 import io.culver.model.email.SubmissionRelay;
+import io.culver.model.probe.SickNeighbour;
 import io.culver.node.MailboxNode;
 import io.culver.node.NodeSettings;
 import io.culver.node.admin.account.RetentionRange;
@@ -48,6 +49,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -173,7 +175,16 @@ final class MailboxRole {
                 own,
                 search,
                 Optional.empty(),
-                Sensors.ofOneProcess(process.slowCalls()::servers));
+                Sensors.ofOneProcess(this::sickNeighbours));
+    }
+
+    /** The first verdict tries the sandbox, so that the server's start need not wait for that. */
+    private List<SickNeighbour> sickNeighbours() {
+        var sandbox = new SandboxReport(settings.search());
+        sandbox.prepare();
+        List<SickNeighbour> sick = new ArrayList<>(process.slowCalls().servers());
+        sick.addAll(sandbox.faults());
+        return sick;
     }
 
     private MailboxNode open(SearchServiceClient search, Peers peers, Surroundings surroundings) {

@@ -48,6 +48,9 @@ final class SearchRole {
                 service(config().asNode(search.name()), new ServiceNodes(process, trust).mailbox());
         process.warmUp();
         var probes = new ProbeService(process.clock());
+        var sandbox = new SandboxReport(search);
+        sandbox.prepare();
+        probes.report(sandbox::faults);
         Server server =
                 GrpcServers.network(
                         address,

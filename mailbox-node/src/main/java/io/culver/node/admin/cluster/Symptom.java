@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param name of the node, bucket, receiver or process, or the setting and fingerprint of a key;
  *     empty for the other parts
  * @param millis the delay, or how far the clock is ahead; otherwise 0
- * @param by a process that avoids the node, or the error for which the store cannot write
+ * @param by a process that avoids the node, the error for which the store cannot write, or the
+ *     feature that the kernel lacks
  * @param passedOver whether the answering node sends it no work
  */
 public record Symptom(
@@ -29,7 +30,8 @@ public record Symptom(
         MISSING,
         READ_ONLY,
         FULL,
-        FAILED_WRITE
+        FAILED_WRITE,
+        UNCONFINED
     }
 
     static Symptom of(Kind kind, String part, String name, Duration time, boolean passedOver) {
@@ -43,7 +45,7 @@ public record Symptom(
     /** The part and its name, for people. */
     public String subject() {
         return switch (part) {
-            case "mailbox", "search", "cassandra" -> part + " node " + name;
+            case "mailbox", "search", "cassandra" -> (part + " node " + name).strip();
             case "front-end" -> name;
             default -> (part + " " + name).strip();
         };
@@ -70,6 +72,9 @@ public record Symptom(
                                     + "); changes fail, and new mail waits";
                     case FULL -> "its disk is full; new mail waits";
                     case FAILED_WRITE -> "a write has failed in the last minute";
+                    case UNCONFINED ->
+                            "its workers read documents unconfined, as %s is unavailable"
+                                    .formatted(by.orElse(""));
                     case CLOCK -> "its clock is " + time() + (millis > 0 ? " ahead" : " behind");
                 };
         return subject() + ": " + state + (passedOver ? "; passed over" : "");

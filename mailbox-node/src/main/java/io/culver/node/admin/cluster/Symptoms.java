@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Finds the {@link Symptom}s in what this node knows from probes. Calls nobody, and never blocks.
+ * Finds the {@link Symptom}s in what this node knows from probes. Calls no other node.
  *
  * @param slowBuckets their names
  * @param slowServers the other outside servers that the node's topics find slow
@@ -52,6 +52,7 @@ record Symptoms(
         found.addAll(ofNodes(SEARCH, process.search().ring()));
         found.addAll(ofStore());
         found.addAll(ofNeighbours());
+        found.addAll(ofSandboxes());
         found.addAll(ofSlowFrontEnds());
         found.addAll(ofClocks());
         return found;
@@ -143,7 +144,22 @@ record Symptoms(
             case SLOW_LDAP -> Symptom.of(Kind.SLOW, "ldap", name, Duration.ZERO, false);
             case SLOW_RELAY -> Symptom.of(Kind.SLOW, "relay", name, Duration.ZERO, false);
             case SLOW_WEBHOOK -> Symptom.of(Kind.SLOW, "webhook", name, Duration.ZERO, false);
+            case NO_SANDBOX -> unconfined("", sick);
         };
+    }
+
+    private List<Symptom> ofSandboxes() {
+        List<Symptom> found = new ArrayList<>();
+        for (var node : new TreeMap<>(process.search().ring().conditions()).entrySet()) {
+            node.getValue().sickNeighbours().stream()
+                    .filter(it -> it.kind() == SickNeighbour.Kind.NO_SANDBOX)
+                    .forEach(it -> found.add(unconfined(node.getKey(), it)));
+        }
+        return found;
+    }
+
+    private static Symptom unconfined(String node, SickNeighbour kernel) {
+        return new Symptom(Kind.UNCONFINED, SEARCH, node, 0, Optional.of(kernel.name()), false);
     }
 
     private List<Symptom> ofStore() {

@@ -14,7 +14,8 @@ import java.util.function.Supplier;
  * @param roster absent in a process with all roles
  * @param probes has what the callers report; absent in a process with all roles
  * @param expected the least number of processes of each role, as far as it is configured
- * @param slowServers the outside servers that the process itself finds slow
+ * @param slowServers the outside servers that the process itself finds slow; in a process with all
+ *     roles, also a kernel that cannot confine workers
  */
 public record Sensors(
         Optional<Roster> roster,

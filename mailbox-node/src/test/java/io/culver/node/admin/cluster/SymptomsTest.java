@@ -57,6 +57,7 @@ class SymptomsTest {
     private final List<SickNeighbour> slowForCallers = new CopyOnWriteArrayList<>();
     private final List<Runnable> stops = new ArrayList<>();
     private final List<String> slowBuckets = new ArrayList<>();
+    private final List<SickNeighbour> ofSearchNode = new CopyOnWriteArrayList<>();
     private final List<SickNeighbour> slowServers = new CopyOnWriteArrayList<>();
     private final String searchName = "search-" + UUID.randomUUID();
     private final String mailboxName = "mailbox-" + UUID.randomUUID();
@@ -146,7 +147,9 @@ class SymptomsTest {
 
     private HealthCheck start(Duration searchAhead, boolean isStandby) throws IOException {
         serve(mailboxName, mailbox);
-        serve(searchName, new ProbeService(ahead(searchAhead)));
+        var search = new ProbeService(ahead(searchAhead));
+        search.report(() -> ofSearchNode);
+        serve(searchName, search);
         var process =
                 new Surroundings(
                         Path.of(""),
@@ -206,6 +209,16 @@ class SymptomsTest {
                 "mailbox node " + mailboxName + ": slow, needs 1.5 s to the store",
                 "bucket mail: slow; passed over",
                 "ldap: has failed in the last minute");
+    }
+
+    @Test
+    void namesASearchNodeThatCannotConfineItsWorkers() throws IOException {
+        HealthCheck check = start(Duration.ZERO, false);
+        ofSearchNode.add(new SickNeighbour(Kind.NO_SANDBOX, "Landlock"));
+        awaitLines(
+                check,
+                "search node %s: its workers read documents unconfined, as Landlock is unavailable"
+                        .formatted(searchName));
     }
 
     @Test
