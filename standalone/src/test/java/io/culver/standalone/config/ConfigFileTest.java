@@ -360,22 +360,7 @@ class ConfigFileTest {
             assertEquals(
                     new HandoverSettings(seconds(7), seconds(8), seconds(9)), settings.handover());
             assertEquals(new QuotaSettings("10G", "5000", "100"), settings.quota());
-            assertEquals(
-                    new SearchSettings(
-                            "b",
-                            4,
-                            "n",
-                            "t:4",
-                            false,
-                            true,
-                            "lazy",
-                            50,
-                            "never",
-                            9,
-                            seconds(3),
-                            10,
-                            11),
-                    settings.search());
+            assertSearch(settings);
             assertEquals(
                     new OidcSettings(
                             "i", "a", "b", "c", "d", "e", "f", "i", true, true, false, "always",
@@ -398,6 +383,25 @@ class ConfigFileTest {
             assertEquals(new ManagementSettings(true, "m", 8, "e"), settings.management());
             assertEquals(new TracingSettings("http://c:4317", 0.5), settings.tracing());
         }
+    }
+
+    private static void assertSearch(Settings settings) {
+        assertEquals(
+                new SearchSettings(
+                        "b",
+                        4,
+                        "n",
+                        "t:4",
+                        false,
+                        true,
+                        "lazy",
+                        50,
+                        "never",
+                        9,
+                        seconds(3),
+                        10,
+                        11),
+                settings.search());
     }
 
     /** So a text search for a key finds the code that reads it. */
