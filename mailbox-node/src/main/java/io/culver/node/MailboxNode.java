@@ -46,6 +46,7 @@ import io.culver.node.feature.spam.SpamTopic;
 import io.culver.node.feature.standby.StandbyTopic;
 import io.culver.node.feature.standby.primary.StandbyHolds;
 import io.culver.node.feature.standby.store.SiteStore;
+import io.culver.node.feature.takeover.TakeOverTopic;
 import io.culver.node.feature.transfer.TransferTopic;
 import io.culver.node.feature.webhook.WebhookTopic;
 import io.culver.node.frame.access.AccessTopic;
@@ -82,6 +83,7 @@ public final class MailboxNode implements AutoCloseable {
     static final List<Listed<?>> TOPICS =
             List.of(
                     topic(Commands.none(), it -> it.backups),
+                    topic(Commands.none(), it -> it.takeOver),
                     topic(Commands.none(), it -> it.walks),
                     topic(BucketTopic.COMMANDS, it -> it.objects),
                     topic(WebhookTopic.COMMANDS, it -> it.events),
@@ -164,6 +166,7 @@ public final class MailboxNode implements AutoCloseable {
     private final FiguresTopic figures;
     private final KeyTopic keys;
     private final EncryptionTopic encryption;
+    private final TakeOverTopic takeOver;
     private final List<Topic> topics = new ArrayList<>();
     private final AtomicBoolean isStopped = new AtomicBoolean();
 
@@ -218,6 +221,7 @@ public final class MailboxNode implements AutoCloseable {
                         history.trail(),
                         settings.throttle(),
                         settings.console());
+        takeOver = new TakeOverTopic(core, access, events);
         figures = new FiguresTopic(core, process.data(), () -> site.site().known().serves());
         files = FileTopic.of(core);
         tasks = TaskTopic.of(core, access, files.files(), dispatcher, process.data());
@@ -295,7 +299,7 @@ public final class MailboxNode implements AutoCloseable {
     }
 
     private AccountTopic newAccountTopic() {
-        return AccountTopic.of(core, access.access(), transfers, walks.accounts());
+        return AccountTopic.of(core, access.access(), transfers, walks.accounts(), takeOver);
     }
 
     private PasswordTopic newPasswordTopic() {
@@ -387,6 +391,7 @@ public final class MailboxNode implements AutoCloseable {
                 process,
                 tasks,
                 objects,
+                takeOver,
                 sites::servesNoUsers,
                 sites.upgrade(),
                 events.webhooks()::slowServers,
@@ -402,6 +407,10 @@ public final class MailboxNode implements AutoCloseable {
                 .findFirst()
                 .orElseThrow()
                 .health();
+    }
+
+    public TakeOverTopic takeOver() {
+        return takeOver;
     }
 
     public StandbyTopic sites() {

@@ -19,6 +19,10 @@ public interface StoreNotes {
         SUCCESSOR,
         /** The directory of an embedded store that its last backup names. */
         PLACE,
+        /**
+         * The directory in which the backup was written that an embedded store was restored from.
+         */
+        BACKUPS,
         /** The datacenter in which the operator wants the store to be written. */
         HOME,
         /** The datacenter in which it was last served. */

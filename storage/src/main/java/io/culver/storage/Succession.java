@@ -2,6 +2,8 @@ package io.culver.storage;
 
 import io.culver.storage.StoreNotes.Note;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -169,6 +171,41 @@ public final class Succession {
             own.write(Note.REPLACES, parent.get().id());
         }
         return former;
+    }
+
+    /**
+     * The place of the store that this one was restored from, and those of its successors but this
+     * one.
+     */
+    public List<String> formerPlaces() {
+        List<String> places = new ArrayList<>();
+        notes.ifPresent(own -> {
+            Map<Note, String> read = own.read();
+            Optional<Name> next = find(read, Note.PARENT).map(Name::parse);
+            while (next.isPresent()
+                    && !next.get().id().equals(read.get(Note.ID))
+                    && places.size() < SUCCESSORS) {
+                places.add(next.get().place());
+                next =
+                        own.at(next.get().place())
+                                .flatMap(it -> find(it.read(), Note.SUCCESSOR))
+                                .map(Name::parse);
+            }
+        });
+        return places;
+    }
+
+    /**
+     * Whether the other store is the one that this was restored from, or has taken its place. True
+     * if that is not recorded.
+     */
+    public boolean mayStemFrom(Succession other) {
+        Optional<String> parent =
+                notes.flatMap(it -> find(it.read(), Note.PARENT)).map(it -> Name.parse(it).id());
+        Map<Note, String> read = other.notes.map(StoreNotes::read).orElse(Map.of());
+        return parent.isEmpty()
+                || parent.equals(find(read, Note.ID))
+                || parent.equals(find(read, Note.REPLACES));
     }
 
     private static Former retire(StoreNotes former, Name successor, boolean evenIfServed) {

@@ -37,6 +37,14 @@ public sealed interface ExtraCredential {
             implements ExtraCredential {
         public static final String ID = "second-factor";
 
+        /** Without the codes that a later record of this seed has used or replaced. */
+        public SecondFactor within(SecondFactor later) {
+            return new SecondFactor(
+                    seed,
+                    Math.max(lastStep, later.lastStep),
+                    recoveryCodes.stream().filter(later.recoveryCodes::contains).toList());
+        }
+
         @Override
         public String id() {
             return ID;

@@ -14,6 +14,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,8 @@ import java.util.stream.Collectors;
  * that has its name is not deleted, whatever its log and the records of deletions say.
  */
 public final class AccountDeletion {
+    private static final Duration LEAST_UNDO_TIME = Duration.ofMinutes(1);
+
     private final AccountStore store;
     private final AccountDirectory directory;
     private final AccountNames names;
@@ -347,6 +350,11 @@ public final class AccountDeletion {
                         comparing((Deletion it) -> it.entry().login().equals(login))
                                 .thenComparing(Deletion::time))
                 .map(Deletion::entry);
+    }
+
+    /** Whether the account's retention would leave some time to undo a deletion now. */
+    public boolean canBeUndone(DirectoryEntry entry) {
+        return mail.isWithinRetention(entry.account(), clock.instant().minus(LEAST_UNDO_TIME));
     }
 
     /** Whether the account can still be undeleted. */

@@ -42,6 +42,11 @@ public final class GroupAddresses {
         this.clock = clock;
     }
 
+    /** The addresses in the registry of another store. */
+    public GroupAddresses inOther(Registry other) {
+        return new GroupAddresses(other, forms, clock);
+    }
+
     /** The group with this address in any of its forms, by one read. */
     public Optional<GroupName> find(LoginName address) {
         return stored(address)

@@ -100,11 +100,7 @@ public final class SuspendedDomains {
     synchronized void readAnew() {
         Known before = known;
         long count = changes.read();
-        // Calls at several nodes can pass the limit together.
-        Set<DomainName> domains =
-                registry.list(SECTION, "", 2 * DomainLimits.SUSPENDED).stream()
-                        .map(it -> new DomainName(it.name()))
-                        .collect(Collectors.toSet());
+        Set<DomainName> domains = storedIn(registry);
         known = new Known(count, clock.instant().plus(DomainLimits.UNANNOUNCED), domains);
         Set<DomainName> added = new HashSet<>(domains);
         added.removeAll(before == null ? domains : before.domains);
@@ -113,6 +109,13 @@ public final class SuspendedDomains {
                     forms.domainOf(new LoginName("any")).filter(added::contains).isPresent();
             endSessions.accept(new SessionFilter.OfDomains(added, hasDefault));
         }
+    }
+
+    /** Reads beyond the limit, which calls at several nodes can pass together. */
+    public static Set<DomainName> storedIn(Registry registry) {
+        return registry.list(SECTION, "", 2 * DomainLimits.SUSPENDED).stream()
+                .map(it -> new DomainName(it.name()))
+                .collect(Collectors.toSet());
     }
 
     /** As last read. */

@@ -11,6 +11,13 @@ public record PasswordHash(String phc) {
      */
     public static final PasswordHash NONE = new PasswordHash("${SHA512}" + "A".repeat(86) + "==");
 
+    /**
+     * Matches no password, for the same reason. Unlike {@link #NONE}, it lets no other system
+     * decide.
+     */
+    public static final PasswordHash LOCKED =
+            new PasswordHash("${SHA512}" + "A".repeat(85) + "Q==");
+
     public PasswordHash {
         if (!phc.startsWith("$") || phc.length() > 512) {
             throw new IllegalArgumentException(

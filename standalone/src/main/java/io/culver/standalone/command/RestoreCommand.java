@@ -88,7 +88,7 @@ public final class RestoreCommand implements Callable<Integer> {
             out.println("damaged accounts: " + result.damaged());
         }
         out.println(
-                "passwords, shares and accounts that were revoked after the backup work again: keep users away until you have revoked them once more");
+                "logins and deliveries wait for 'culver cluster adopt', which repeats the revocations that it finds in the former keyspace: keep that until then");
         out.println(
                 "start a mailbox node, and run 'culver account verify --all --content' and 'culver cluster adopt'");
         BackupExpiry.read(backup)

@@ -34,17 +34,29 @@ final class UnpackAccountCommand implements Callable<Integer> {
 
     @Mixin private ArrivalOptions arrival = new ArrivalOptions();
 
+    @Option(names = "--take-credentials", description = AccountMoves.Later.TAKE_HELP)
+    private boolean takesCredentials;
+
+    @Option(names = "--as-packed", description = AccountMoves.Later.IGNORE_HELP)
+    private boolean isAsPacked;
+
     @Option(names = Background.OPTION, description = Background.HELP)
     private boolean isBackground;
 
     @Override
     public Integer call() throws IOException {
+        AccountMoves.Later later = AccountMoves.Later.of(takesCredentials, isAsPacked);
         if (isBackground) {
+            AccountMoves.Terms terms = arrival.terms();
             return Background.start(
                     file,
                     it ->
                             new UnpackAccount(
-                                    it, arrival.terms().replaces(), arrival.terms().keepsRights()),
+                                    it,
+                                    terms.replaces(),
+                                    terms.keepsRights(),
+                                    takesCredentials,
+                                    isAsPacked),
                     spec);
         }
         var progress = new MoveProgress(file.toString(), spec.commandLine().getErr());
@@ -52,9 +64,11 @@ final class UnpackAccountCommand implements Callable<Integer> {
         try (AdministrationClient client = RunningService.connect(spec);
                 var source = RereadableFile.of(file)) {
             Upgrade.requireRecentDestination(client.channel());
-            new AccountMoves(client)
-                    .unpack(source, file.toString(), arrival.terms(), progress)
-                    .forEach(it -> TerminalText.println(out, "dropped: " + it));
+            AccountMoves.Unpacked done =
+                    new AccountMoves(client)
+                            .unpack(source, file.toString(), arrival.terms(), later, progress);
+            done.dropped().forEach(it -> TerminalText.println(out, "dropped: " + it));
+            done.takenOver().forEach(it -> TerminalText.println(out, "since the pack: " + it));
         }
         out.println("account restored from " + file);
         out.flush();

@@ -227,6 +227,10 @@ final class MailboxRole {
                                             tracing.tracer()),
                                     surroundings);
                     opened.core().skipAfterGaps();
+                    opened.takeOver()
+                            .readFrom(
+                                    new RelatedStores(
+                                            settings, store.marks().succession(), process.clock()));
                     return opened;
                 };
         // A failure of the local disk does not pass by itself.

@@ -291,7 +291,7 @@ class CassandraBackupIT {
         refuses("the loader has skipped", restore + " --loader silent");
         assertTrue(graceDays(node, "credential") > 10_000);
         String said = run(restore);
-        assertTrue(said.contains("revoked after the backup work again"), said);
+        assertTrue(said.contains("logins and deliveries wait for"), said);
         assertEquals(10, graceDays(node, "credential"));
         try (Store store = culver.openStore()) {
             assertTrue(store.marks().hasHolds(), "versions that would sweep are kept out");

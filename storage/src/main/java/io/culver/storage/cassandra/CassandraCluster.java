@@ -55,6 +55,17 @@ public final class CassandraCluster {
                 tables);
     }
 
+    /** Opens an existing keyspace that others may serve. Neither checks nor upgrades it. */
+    public static <T> T openToRead(CassandraConfig config, Function<CqlClient, T> tables) {
+        CqlSession session = new Connector(config).connectToKeyspace(new UnsupportedNodes(config));
+        try {
+            return tables.apply(new CqlClient(session, config.requestTimeout(), List::of));
+        } catch (RuntimeException e) {
+            session.close();
+            throw e;
+        }
+    }
+
     private static <T> T open(
             CassandraConfig config,
             Optional<UUID> restored,

@@ -3,6 +3,7 @@ package io.culver.storage.embedded;
 import io.culver.file.FailedWrites;
 import io.culver.file.Volume;
 import io.culver.model.DataSize;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.FileScrub;
 import io.culver.storage.WriteCondition;
@@ -52,6 +53,7 @@ public final class Database implements AutoCloseable {
     private final DiskRoom room;
     private final AdmittedMail admitted;
     private final ScrubSchedule scrub;
+    private volatile boolean isReadOnly;
 
     private Database(Rocks rocks, EmbeddedConfig config, LastSync lastSync) {
         this.rocks = rocks;
@@ -89,6 +91,29 @@ public final class Database implements AutoCloseable {
             throw RocksFailures.ofOpening(config.directory(), e);
         }
         return new Database(rocks, config, lastSync);
+    }
+
+    /**
+     * Opens a database without changing any file. Another process may use it. Writes fail with
+     * {@code CANNOT}.
+     */
+    public static Database openToRead(EmbeddedConfig config) {
+        var rocks = new Rocks(config);
+        try {
+            rocks.openForReading();
+        } catch (RocksDBException e) {
+            throw RocksFailures.ofOpening(config.directory(), e);
+        }
+        var opened = new Database(rocks, config, new LastSync());
+        opened.isReadOnly = true;
+        return opened;
+    }
+
+    /** A write that RocksDB refuses would have the database opened again, for writing. */
+    private void requireWritable() {
+        if (isReadOnly) {
+            throw new MailException(MailError.CANNOT, "The store is open only for reading");
+        }
     }
 
     private boolean isStopped() {
@@ -168,6 +193,7 @@ public final class Database implements AutoCloseable {
      * at once. Waits for the disk only if the row is large, or too many wait for the next write.
      */
     public void putUnsynced(ColumnFamily family, byte[] key, byte[] value) {
+        requireWritable();
         WritePermit.use();
         if (!writes.carry(family, key, value)) {
             writeUnsynced(batch -> batch.put(family, key, value));
@@ -184,6 +210,7 @@ public final class Database implements AutoCloseable {
 
     private void write(
             Batch.Content content, boolean isSynced, Function<Status, MailException> refusal) {
+        requireWritable();
         WritePermit permit = WritePermit.current();
         permit.require();
         try {
@@ -291,7 +318,7 @@ public final class Database implements AutoCloseable {
     /** Damage in a table costs a block; in the log, all that follows it. */
     private void emptyLog() {
         try {
-            if (!isStopped() && room.allowsFlush()) {
+            if (!isReadOnly && !isStopped() && room.allowsFlush()) {
                 writer.flush();
             }
         } catch (RocksDBException e) {

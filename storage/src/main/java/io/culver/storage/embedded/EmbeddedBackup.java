@@ -5,6 +5,7 @@ import io.culver.file.PrivateFiles;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.StoreBackup;
+import io.culver.storage.StoreNotes;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -53,7 +54,7 @@ public final class EmbeddedBackup implements StoreBackup {
             StoreFormat format = marks.format();
             var check = new BackupCheck(part);
             verify(check);
-            nameParent(part);
+            nameParent(part, directory);
             // Last, as no Culver starts on an interrupted copy that lacks the format.
             PrivateFiles.write(part.resolve(Recovery.BACKUP), "");
             (neededBucket ? format.with(StoreFormat.Flag.BUCKET) : format).write(part);
@@ -68,8 +69,12 @@ public final class EmbeddedBackup implements StoreBackup {
     }
 
     /** A store whose disk is too full for its id needs its backup all the more. */
-    private void nameParent(Path part) {
+    private void nameParent(Path part, Path directory) {
         try {
+            new NoteFiles(part)
+                    .write(
+                            StoreNotes.Note.BACKUPS,
+                            String.valueOf(directory.toAbsolutePath().normalize().getParent()));
             marks.succession().nameAsParentOf(new NoteFiles(part));
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.UNAVAILABLE);

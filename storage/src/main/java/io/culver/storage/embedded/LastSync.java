@@ -7,7 +7,9 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +26,9 @@ final class LastSync implements AutoCloseable {
     /** The number, and its complement against damage. */
     private static final int OCTETS = 2 * Long.BYTES;
 
-    private final FileChannel file;
+    /** Null for a store that is only read. */
+    private final @Nullable FileChannel file;
+
     private volatile long number;
 
     private LastSync(FileChannel file) throws IOException {
@@ -34,6 +38,11 @@ final class LastSync implements AutoCloseable {
         if (isWhole && content.getLong(0) == ~content.getLong(Long.BYTES)) {
             number = content.getLong(0);
         }
+    }
+
+    /** For a store that is only read. */
+    LastSync() {
+        file = null;
     }
 
     /** Opens the file of a store and locks it. Absent if the store is in use. */
@@ -82,18 +91,21 @@ final class LastSync implements AutoCloseable {
     /** Forgets the number durably, as changes up to it were lost. */
     void reset() throws IOException {
         write(0);
-        file.force(false);
+        Objects.requireNonNull(file).force(false);
     }
 
     private void write(long next) throws IOException {
         number = next;
-        file.write(ByteBuffer.allocate(OCTETS).putLong(next).putLong(~next).flip(), 0);
+        Objects.requireNonNull(file)
+                .write(ByteBuffer.allocate(OCTETS).putLong(next).putLong(~next).flip(), 0);
     }
 
     @Override
     public void close() {
         try {
-            file.close();
+            if (file != null) {
+                file.close();
+            }
         } catch (IOException e) {
             log.atDebug().setCause(e).log("File of the last sync not closed");
         }

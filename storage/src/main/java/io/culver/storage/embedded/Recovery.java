@@ -104,6 +104,9 @@ public final class Recovery implements LostChanges {
      */
     void prepare(LastSync synced) throws IOException {
         Inspection found = Inspection.of(DataDirectory.database(directory), synced.number());
+        if (isBackup()) {
+            new Relatives(directory).noteEndOfBackup(found.kept());
+        }
         if (found.loss().isEmpty()) {
             found.torn().forEach(Recovery::warnOfTornEnd);
             return;

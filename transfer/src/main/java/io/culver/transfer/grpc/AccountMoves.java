@@ -47,7 +47,7 @@ public final class AccountMoves {
      */
     public record Terms(boolean replaces, boolean keepsRights, boolean isByOperator) {
         public static final String REPLACE =
-                "If the destination has a deleted copy of this account, erases that copy, even if it has later mail.";
+                "If the destination has a deleted copy of this account, erases that copy, even if it has later mail. An erased account is in use again at once.";
         public static final String KEEP_RIGHTS =
                 "Keeps acts-for-others, and shares with groups and anyone. They then hold for the users of the new place.";
 
@@ -55,6 +55,33 @@ public final class AccountMoves {
             this(replaces, keepsRights, true);
         }
     }
+
+    /**
+     * What an unpack does about the changes that the account's deleted copy has had since the pack.
+     */
+    public enum Later {
+        /** Repeats its revocations, and locks credentials that differ. */
+        LOCK,
+        /** The same, but takes its credentials. */
+        TAKE_CREDENTIALS,
+        IGNORE;
+
+        public static final String TAKE_HELP =
+                "Takes the later passwords and second factor of the account's deleted copy, which may be an intruder's. Otherwise those that differ are locked.";
+        public static final String IGNORE_HELP =
+                "Ignores that the account was erased here, and what was revoked in its deleted copy.";
+
+        public static Later of(boolean takeCredentials, boolean asPacked) {
+            if (takeCredentials && asPacked) {
+                throw new MailException(
+                        MailError.INVALID, "Give either --take-credentials or --as-packed");
+            }
+            return takeCredentials ? TAKE_CREDENTIALS : asPacked ? IGNORE : LOCK;
+        }
+    }
+
+    /** What an unpack has dropped, and what it has taken over from the deleted copy, in words. */
+    public record Unpacked(List<String> dropped, List<String> takenOver) {}
 
     /** A file that can be read more than once. */
     public interface Opener {
@@ -136,6 +163,13 @@ public final class AccountMoves {
      */
     public List<String> unpack(Opener from, String file, Terms terms, LongConsumer progress)
             throws IOException {
+        return unpack(from, file, terms, Later.LOCK, progress).dropped();
+    }
+
+    /** The same, with a choice about the account's deleted copy. */
+    public Unpacked unpack(
+            Opener from, String file, Terms terms, Later later, LongConsumer progress)
+            throws IOException {
         Parts<IOException> whole =
                 out -> {
                     try (InputStream in = from.open()) {
@@ -146,6 +180,10 @@ public final class AccountMoves {
         try (InputStream in = from.open()) {
             beginning = PackedAccount.beginning(in, file).toBuilder().setMayBeOutdated(true);
         }
+        beginning
+                .setRepeatsRevocations(later != Later.IGNORE)
+                .setTakesCredentials(later == Later.TAKE_CREDENTIALS)
+                .setRevivesErased(terms.replaces());
         AccountBeginning agreed = agree(beginning, terms, _ -> whole).beginning();
         try (ArrivalCall<WriteAccountResponse> arrival =
                 new ArrivalCall<>(streams().writeAccount())) {
@@ -154,7 +192,8 @@ public final class AccountMoves {
                     new MessageCount(progress)
                             .andThen(dropped)
                             .andThen(it -> arrival.write(with(agreed, it))));
-            return dropped.after(arrival.finish());
+            WriteAccountResponse written = arrival.finish();
+            return new Unpacked(dropped.after(written), List.copyOf(written.getTakenOverList()));
         }
     }
 
@@ -229,6 +268,9 @@ public final class AccountMoves {
                                         .setMayBeOutdated(agreed.getMayBeOutdated())
                                         .setKeepsRights(agreed.getKeepsRights())
                                         .setByOperator(agreed.getByOperator())
+                                        .setRepeatsRevocations(agreed.getRepeatsRevocations())
+                                        .setTakesCredentials(agreed.getTakesCredentials())
+                                        .setRevivesErased(agreed.getRevivesErased())
                                         .setReplacesDeleted(agreed.getReplacesDeleted()))
                         .build()
                 : parts;

@@ -13,6 +13,7 @@ import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.upkeep.MailSettings;
+import io.culver.node.admin.cluster.TakeOver;
 import io.culver.node.admin.recipient.WaitingPeriod;
 import io.culver.node.feature.transfer.StoredSources;
 import io.culver.node.feature.transfer.TransferTopic;
@@ -46,6 +47,7 @@ public record AccountTopic(
         MailSettings settings,
         StoreCopy copy,
         Succession succession,
+        TakeOver takeOver,
         LostEvents lostEvents,
         WaitingPeriod waiting,
         AllAccounts all,
@@ -67,7 +69,11 @@ public record AccountTopic(
                             "Adds, changes, lists, verifies, deletes and restores accounts."));
 
     public static AccountTopic of(
-            MailboxService core, Access access, TransferTopic transfers, AllAccounts all) {
+            MailboxService core,
+            Access access,
+            TransferTopic transfers,
+            AllAccounts all,
+            TakeOver takeOver) {
         AccountService service = core.accounts();
         return new AccountTopic(
                 service.domains(),
@@ -82,6 +88,7 @@ public record AccountTopic(
                 core.mail().settings(),
                 core.copy(),
                 core.mail().store().marks().succession(),
+                takeOver,
                 new LostEvents(service.store().registry(), core.node().clock()),
                 new WaitingPeriod(service.store().registry(), core.node().clock()),
                 all,

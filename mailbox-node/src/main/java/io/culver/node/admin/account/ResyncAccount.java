@@ -2,6 +2,7 @@ package io.culver.node.admin.account;
 
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
+import io.culver.node.admin.cluster.TakeOver;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Audit;
 import io.culver.node.frame.api.Call;
@@ -25,7 +26,7 @@ import java.util.function.Consumer;
         text = {
             "Makes mail clients load all mail of accounts anew, after a backup was restored.",
             "Gives every mailbox a new UIDVALIDITY. Messages keep their flags and dates.",
-            "With --all, it also declares a restored backup the original: webhooks, spam filter and waiting tasks go on."
+            "With --all, it also does what 'cluster adopt' does without options."
         })
 public record ResyncAccount(
         @Argument(label = "NAME", text = "The account's login name.") Optional<LoginName> account,
@@ -46,9 +47,22 @@ public record ResyncAccount(
      *
      * @param latest the account that was resynchronized just now
      * @param firstSkipped at most 20, in the last result
+     * @param takenOver in the last result, if the store was a copy
      */
     public record Resynced(
-            long resynced, Optional<LoginName> latest, long skipped, List<Skipped> firstSkipped) {}
+            long resynced,
+            Optional<LoginName> latest,
+            long skipped,
+            List<Skipped> firstSkipped,
+            Optional<TakeOver.Result> takenOver) {
+        public Resynced(
+                long resynced,
+                Optional<LoginName> latest,
+                long skipped,
+                List<Skipped> firstSkipped) {
+            this(resynced, latest, skipped, firstSkipped, Optional.empty());
+        }
+    }
 
     /** An account that accepts no changes, such as one that is being moved. */
     public record Skipped(LoginName account, MailError error, String reason) {}
@@ -71,20 +85,37 @@ public record ResyncAccount(
             return new Resynced(1, account, 0, List.of());
         }
         Resynced result = new ResyncWalk(on, audit(), progress).run();
-        if (on.caller().rights().contains(Right.SYSTEM)) {
-            if (on.topic().copy().since().isEmpty()) { // restored by other means than Culver's
-                on.topic().lostEvents().record();
-                on.topic().waiting().begin();
-            } else {
-                var _ = on.topic().succession().retireFormer(false);
-            }
-            on.topic().copy().declareOriginal();
+        if (!on.caller().rights().contains(Right.SYSTEM)) {
+            return result;
         }
-        return result;
+        var sums = new Resynced(result.resynced(), Optional.empty(), result.skipped(), List.of());
+        Optional<TakeOver.Result> takenOver = Optional.empty();
+        if (on.topic().copy().since().isEmpty()) { // restored by other means than Culver's
+            on.topic().lostEvents().record();
+            on.topic().waiting().begin();
+        } else {
+            var _ = on.topic().succession().retireFormer(false);
+            takenOver =
+                    Optional.of(
+                            on.topic()
+                                    .takeOver()
+                                    .run(
+                                            TakeOver.Order.USUAL,
+                                            on.caller(),
+                                            () -> progress.accept(sums)));
+        }
+        on.topic().copy().declareOriginal();
+        return new Resynced(
+                result.resynced(),
+                result.latest(),
+                result.skipped(),
+                result.firstSkipped(),
+                takenOver);
     }
 
     @Override
     public void print(Resynced result, Output out) {
+        result.takenOver().ifPresent(it -> it.print(out));
         result.latest().ifPresent(it -> out.line("mail programs load %s anew", account.orElse(it)));
         result.firstSkipped().forEach(it -> out.failure(it.account() + ": " + it.reason()));
         if (result.firstSkipped().size() == NAMED && result.skipped() > NAMED) {

@@ -1,6 +1,7 @@
 package io.culver.node.admin.cluster;
 
 import io.culver.mailbox.peer.StoreCopy;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.feature.hold.store.HoldStore;
@@ -17,21 +18,26 @@ import io.culver.storage.StoreNotes;
 import io.culver.storage.Succession;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * Changes nothing if the store was not restored. Fails with {@code CANNOT} while nodes serve the
- * former keyspace.
+ * Changes nothing if the store was not restored, or is adopted. Fails with {@code CANNOT} while
+ * nodes serve the former keyspace.
  */
 @Description(
         name = "cluster adopt",
         audit = "adopt-store",
         right = Right.SYSTEM,
         atStandby = true,
+        takesLong = true,
         text = {
             "Declares a restored backup the original: logins, deliveries, webhooks, spam filter and waiting tasks continue.",
-            "Stop the former installation first: its store then takes no more mail. Unlike 'account resync --all', this changes no account."
+            "First it repeats the revocations, erasures and legal holds that it finds in the former store or a later backup. Credentials that differ there are locked.",
+            "Stop the former installation first: its store then takes no more mail."
         })
 public record AdoptStore(
         @Argument(
@@ -43,8 +49,31 @@ public record AdoptStore(
                         option = "--rehearsal",
                         text =
                                 "Only opens the copy for logins and deliveries. It stays a copy, which changes nothing outside itself.")
-                boolean rehearsal)
-        implements Operation<ClusterTopic, AdoptStore.Adopted> {
+                boolean rehearsal,
+        @Argument(option = "--preview", text = "Only shows what it would take over.")
+                boolean preview,
+        @Argument(
+                        option = "--from",
+                        label = "PLACE",
+                        text =
+                                "Also reads this later store or backup, or those in this directory. With Cassandra: a keyspace, or the configuration file of another cluster.")
+                List<String> from,
+        @Argument(
+                        option = "--take-credentials",
+                        text =
+                                "Takes later passwords, app passwords, second factors and tokens, which may be an intruder's. Also works in the week after the adoption.")
+                boolean takeCredentials,
+        @Argument(
+                        option = "--except",
+                        label = "NAME",
+                        text = "An account or administrator whose credentials stay locked.")
+                List<LoginName> except,
+        @Argument(
+                        option = "--as-backed-up",
+                        text =
+                                "Takes over only legal holds: revoked access works again, and erased accounts return.")
+                boolean asBackedUp)
+        implements Operation.WithProgress<ClusterTopic, AdoptStore.Adopted> {
     /** 'hold list' has the others. */
     private static final int LISTED = 1_000;
 
@@ -52,10 +81,14 @@ public record AdoptStore(
         if (stopFormer && rehearsal) {
             throw new WrongUsage("A rehearsal stops nothing: leave out --stop-former");
         }
+        if (takeCredentials ? asBackedUp : !except.isEmpty()) {
+            throw new WrongUsage(
+                    "--take-credentials is needed for --except, and does not go with --as-backed-up");
+        }
     }
 
     public AdoptStore() {
-        this(false, false);
+        this(false, false, false, List.of(), false, List.of(), false);
     }
 
     /**
@@ -64,12 +97,14 @@ public record AdoptStore(
      * @param sweepsFrom when the store begins to delete expired mail again
      * @param matters the first 1,000 with legal holds; none unless the caller is an officer
      * @param former the store that this one was restored from, if this call has found it
+     * @param takenOver absent if no later record was sought
      */
     public record Adopted(
             boolean wasCopy,
             Optional<Instant> sweepsFrom,
             List<KeptMatter> matters,
-            Optional<FormerStore> former) {}
+            Optional<FormerStore> former,
+            Optional<TakeOver.Result> takenOver) {}
 
     /**
      * A keyspace or directory.
@@ -82,24 +117,65 @@ public record AdoptStore(
     public record KeptMatter(MatterName matter, long accounts) {}
 
     @Override
-    public Adopted run(Call<ClusterTopic> on) {
+    public Adopted run(Call<ClusterTopic> on, Consumer<Adopted> progress) {
         StoreCopy copy = on.topic().copy();
         boolean wasCopy = copy.since().isPresent();
-        if (rehearsal) {
-            copy.openForRehearsal();
-            return new Adopted(wasCopy, Optional.empty(), List.of(), Optional.empty());
-        }
+        Optional<TakeOver.Order> order = order(on);
+        boolean adopts = !rehearsal && !preview;
         // The former store of a standby's copy may be the primary.
-        Optional<FormerStore> former = copy.isHeld() ? Optional.empty() : retireFormer(on.topic());
-        if (wasCopy) {
+        Optional<FormerStore> former =
+                adopts && !copy.isHeld() ? retireFormer(on.topic()) : Optional.empty();
+        var working = new Adopted(wasCopy, Optional.empty(), List.of(), former, Optional.empty());
+        Optional<TakeOver.Result> takenOver =
+                order.map(it ->
+                        on.topic().takeOver().run(it, on.caller(), () -> progress.accept(working)));
+        if (adopts && wasCopy) {
             copy.declareOriginal();
+        } else if (!preview) {
+            copy.openForRehearsal();
         }
         boolean isOfficer = on.caller().rights().contains(Right.HOLDS);
         return new Adopted(
                 wasCopy,
                 copy.sweepsFrom(),
                 isOfficer ? matters(on.topic().holds()) : List.of(),
-                former);
+                former,
+                takenOver);
+    }
+
+    /**
+     * After the adoption, a take-over would undo what was decided here since, so it needs an
+     * option. A standby follows its primary.
+     */
+    private Optional<TakeOver.Order> order(Call<ClusterTopic> on) {
+        StoreCopy copy = on.topic().copy();
+        boolean isAsked = takeCredentials || !from.isEmpty();
+        if (isAsked && !on.caller().isOperator()) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "Only a command on the store's machines takes over from other stores");
+        }
+        if (isAsked && (copy.isHeld() || !copy.mayLackHolds())) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "Only a primary takes over from later records, until a week after its restore was adopted");
+        }
+        boolean isCopy = copy.since().isPresent();
+        if (copy.isHeld() || !(isCopy || isAsked)) {
+            return Optional.empty();
+        }
+        TakeOver.Scope scope =
+                takeCredentials && !isCopy ? TakeOver.Scope.CREDENTIALS : TakeOver.Scope.ALL;
+        Set<LoginName> excepted = new HashSet<>(except);
+        for (LoginName name : except) {
+            on.directory().find(name).ifPresent(it -> excepted.addAll(it.names()));
+        }
+        return Optional.of(
+                new TakeOver.Order(
+                        asBackedUp ? TakeOver.Scope.HOLDS : scope,
+                        from,
+                        it -> takeCredentials && !excepted.contains(it),
+                        preview));
     }
 
     /**
@@ -127,6 +203,17 @@ public record AdoptStore(
 
     @Override
     public void print(Adopted result, Output out) {
+        result.takenOver().ifPresent(it -> it.print(out));
+        if (preview) {
+            out.line("this is a preview: nothing was changed");
+            return;
+        }
+        if (result.takenOver().filter(it -> it.count() > 0).isPresent()
+                && !takeCredentials
+                && !asBackedUp) {
+            out.note(
+                    "to unlock credentials, set new ones; or, unless the later ones are an intruder's, run 'culver cluster adopt --take-credentials'");
+        }
         if (rehearsal && result.wasCopy()) {
             out.line("this copy is open for a rehearsal");
             return;

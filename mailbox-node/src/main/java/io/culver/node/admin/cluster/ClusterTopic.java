@@ -37,6 +37,7 @@ public record ClusterTopic(
         Upgrade upgrade,
         StoreCopy copy,
         Succession succession,
+        TakeOver takeOver,
         HoldStore holds,
         Surroundings process,
         Function<Caller, OpenTasks> openTasks,
@@ -63,6 +64,7 @@ public record ClusterTopic(
             Surroundings process,
             TaskTopic tasks,
             BucketTopic objects,
+            TakeOver takeOver,
             BooleanSupplier isStandby,
             Upgrade.OtherSite otherSite,
             Supplier<List<SickNeighbour>> slowWebhooks,
@@ -74,6 +76,7 @@ public record ClusterTopic(
                 new Upgrade(core.mail().store().marks(), core.node().peers(), process, otherSite),
                 core.copy(),
                 core.mail().store().marks().succession(),
+                takeOver,
                 new HoldStore(
                         core.accounts().store().registry(),
                         core.mail().store().marks(),

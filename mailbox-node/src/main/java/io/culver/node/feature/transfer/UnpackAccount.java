@@ -36,10 +36,21 @@ public record UnpackAccount(
         @Argument(text = "The file to read.") StoredFile file,
         @Argument(option = "--replace", text = AccountMoves.Terms.REPLACE) boolean replace,
         @Argument(option = "--keep-rights", text = AccountMoves.Terms.KEEP_RIGHTS)
-                boolean keepRights)
+                boolean keepRights,
+        @Argument(option = "--take-credentials", text = AccountMoves.Later.TAKE_HELP)
+                boolean takeCredentials,
+        @Argument(option = "--as-packed", text = AccountMoves.Later.IGNORE_HELP) boolean asPacked)
         implements Operation.WithProgress<TransferTopic, UnpackAccount.Unpacked> {
-    /** The progress and the result, which names what was dropped. */
-    public record Unpacked(LoginName account, long messages, List<String> dropped) {}
+    public UnpackAccount(StoredFile file, boolean replace, boolean keepRights) {
+        this(file, replace, keepRights, false, false);
+    }
+
+    /**
+     * The progress and the result, which names what was dropped, and what was taken over from the
+     * deleted copy.
+     */
+    public record Unpacked(
+            LoginName account, long messages, List<String> dropped, List<String> takenOver) {}
 
     /** The resume point: if the account exists from now on, this task has added it. */
     public record WasAbsent() {}
@@ -64,7 +75,7 @@ public record UnpackAccount(
             var latest =
                     new AtomicReference<>(
                             task.lastProgress(Unpacked.class)
-                                    .orElse(new Unpacked(owner.login(), 0, List.of())));
+                                    .orElse(new Unpacked(owner.login(), 0, List.of(), List.of())));
             if (on.directory()
                     .find(owner.login())
                     .filter(it -> it.account().equals(owner.id()))
@@ -75,15 +86,21 @@ public record UnpackAccount(
             }
             LongConsumer report =
                     messages -> {
-                        var unpacked = new Unpacked(owner.login(), messages, List.of());
+                        var unpacked = new Unpacked(owner.login(), messages, List.of(), List.of());
                         latest.set(unpacked);
                         progress.accept(unpacked);
                     };
             var terms = new AccountMoves.Terms(replace, keepRights, on.caller().isOperator());
-            List<String> dropped =
+            AccountMoves.Unpacked done =
                     new AccountMoves(OwnService.of(on))
-                            .unpack(() -> files.open(file), name, terms, report);
-            return new Unpacked(owner.login(), latest.get().messages(), dropped);
+                            .unpack(
+                                    () -> files.open(file),
+                                    name,
+                                    terms,
+                                    AccountMoves.Later.of(takeCredentials, asPacked),
+                                    report);
+            return new Unpacked(
+                    owner.login(), latest.get().messages(), done.dropped(), done.takenOver());
         } catch (IOException _) {
             throw new MailException(MailError.CORRUPTION, name + " is damaged");
         }
@@ -92,6 +109,7 @@ public record UnpackAccount(
     @Override
     public void print(Unpacked result, Output out) {
         result.dropped().forEach(it -> out.line("dropped: %s", it));
+        result.takenOver().forEach(it -> out.line("since the pack: %s", it));
         out.line("account %s restored", result.account());
     }
 }

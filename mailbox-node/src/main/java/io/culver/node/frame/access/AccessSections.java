@@ -48,7 +48,7 @@ public final class AccessSections {
                     new Bound("those of the domain", "those that it has lost"),
                     Fate.ofDomain(SHIPPED, SKIPPED, Erasure.byTopic("with the administrator")));
 
-    static final Section CONSOLE =
+    public static final Section CONSOLE =
             new Section(
                     "console/ACCOUNT",
                     "id of a login",
@@ -56,7 +56,7 @@ public final class AccessSections {
                     new Bound("10", "the ended logins of one person"),
                     Fate.ofAccount(LOCAL, DROPPED, IGNORED, SKIPPED, Erasure.WITH_MAIL));
 
-    static final Section LOGIN_LINKS =
+    public static final Section LOGIN_LINKS =
             new Section(
                     "login-link-XYZ",
                     Section.ACCOUNT_ID,

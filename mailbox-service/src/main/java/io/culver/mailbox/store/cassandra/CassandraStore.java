@@ -66,6 +66,11 @@ public final class CassandraStore {
         return store;
     }
 
+    /** Opens the store as {@link CassandraCluster#openToRead} does. */
+    public static Store openToRead(CassandraConfig config, EncryptionConfig encryption) {
+        return CassandraCluster.openToRead(config, client -> storeOn(client, encryption));
+    }
+
     /** A store into which a backup is restored. */
     public record Restoring(Store store, LoadedRows rows) {}
 

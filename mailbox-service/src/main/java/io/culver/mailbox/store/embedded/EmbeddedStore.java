@@ -6,6 +6,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.encryption.EncryptionConfig;
 import io.culver.mailbox.store.encryption.StoreCipher;
 import io.culver.storage.Disk;
+import io.culver.storage.LostChanges;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
@@ -36,7 +37,19 @@ public final class EmbeddedStore {
     /** The same with the keys of an encrypted store. */
     public static Store open(EmbeddedConfig config, EncryptionConfig encryption) {
         var recovery = new Recovery(config.directory());
-        Database database = recovery.open(config);
+        return on(recovery.open(config), recovery, config, encryption);
+    }
+
+    /** Opens another process's store, or a backup, without changing any file. */
+    public static Store openToRead(EmbeddedConfig config, EncryptionConfig encryption) {
+        return on(Database.openToRead(config), LostChanges.NONE, config, encryption);
+    }
+
+    private static Store on(
+            Database database,
+            LostChanges recovery,
+            EmbeddedConfig config,
+            EncryptionConfig encryption) {
         var marks = new FormatMarks(config.directory());
 
         // No other process can share the store, so its id need not outlast this one.

@@ -180,6 +180,22 @@ public record HoldStore(Registry registry, StoreMarks marks, Clock clock) {
         holds.forEach(it -> index(account, it));
     }
 
+    /**
+     * As {@link #accept}, for holds that this installation has lost. A domain keeps its matter if
+     * the account still has its name.
+     *
+     * @param login the account's name here
+     */
+    public void regain(AccountId account, Optional<LoginName> login, List<Hold> lost) {
+        for (Hold hold : lost) {
+            mendIfDamaged(account, hold);
+            if (login.equals(Optional.of(hold.login())) && matters().of(hold).isEmpty()) {
+                matters().open(new Matter(hold.matter(), hold.name(), hold.placed()));
+            }
+        }
+        accept(account, lost);
+    }
+
     private Hold merged(Optional<Hold> stored, Hold arriving) {
         if (arriving.released().isEmpty()) {
             return stored.orElse(arriving).withRelease(Optional.empty());

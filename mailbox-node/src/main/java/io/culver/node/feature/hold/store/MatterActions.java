@@ -36,6 +36,22 @@ public final class MatterActions {
         var _ = addNumbered(_ -> action);
     }
 
+    /** Appends those actions of another store that this record lacks. */
+    public void addMissing(List<MatterAction> others) {
+        List<MatterAction> known = all();
+        others.stream()
+                .filter(other -> known.stream().noneMatch(it -> isSame(it, other)))
+                .forEach(this::add);
+    }
+
+    /** Without what the end of a hold removes from an action. */
+    private static boolean isSame(MatterAction one, MatterAction other) {
+        return one.time().equals(other.time())
+                && one.kind() == other.kind()
+                && one.by().equals(other.by())
+                && one.request().equals(other.request());
+    }
+
     /** Appends an action that contains its own number, and returns that. */
     public long addNumbered(LongFunction<MatterAction> action) {
         for (int i = 0; i < ATTEMPTS; i++) {

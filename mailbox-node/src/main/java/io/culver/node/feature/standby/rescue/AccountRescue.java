@@ -17,6 +17,7 @@ import io.culver.node.feature.standby.follower.LogCopy;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.link.Survey;
+import io.culver.node.feature.takeover.Revocation;
 import io.culver.node.frame.access.SupportConsent;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ record AccountRescue(Rescue rescue, AccountId account, Survey.Found found, Findi
     }
 
     private void revoke(Fork fork, MarkedLog log) {
-        Stream<Revocation> left = Revocation.of(fork).stream().skip(log.mark().revoked());
+        Stream<Revocation> left = fork.revocations().stream().skip(log.mark().revoked());
         for (List<Revocation> some :
                 left.gather(Gatherers.windowFixed(RescueLimits.PER_COMMIT)).toList()) {
             log.commit(

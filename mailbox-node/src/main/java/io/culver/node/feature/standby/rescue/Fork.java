@@ -16,6 +16,8 @@ import io.culver.model.EntryId;
 import io.culver.model.Life;
 import io.culver.model.ModSeq;
 import io.culver.model.UidSet;
+import io.culver.node.feature.takeover.Revocation;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -145,6 +147,16 @@ record Fork(
     /** The mailboxes at the fork, in the order of their ids. */
     List<MailboxState> mailboxes() {
         return state.map(LostMessage::mailboxesOf).orElse(List.of());
+    }
+
+    /** Those of the lost time, always in the same order. */
+    List<Revocation> revocations() {
+        List<Revocation> all = new ArrayList<>();
+        for (MailboxState before : mailboxes()) {
+            there.mailbox(before.id())
+                    .ifPresent(it -> all.addAll(Revocation.between(before, it.acl())));
+        }
+        return all;
     }
 
     /** The UIDs of a mailbox at the fork that programs may have seen vanish. */

@@ -1,12 +1,9 @@
 package io.culver.node.feature.standby.rescue;
 
 import io.culver.model.AccountId;
-import io.culver.model.AclEntry;
-import io.culver.model.AclIdentifier;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
+import io.culver.node.feature.takeover.Exclusions;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,20 +41,7 @@ record GroupRemoval(Rescue rescue, AccountId user, LoginName login) {
     }
 
     private boolean excludes(GroupName group) {
-        return rescue.node().core().identifiers().sharing(user).owners().stream()
-                .anyMatch(it -> mayExclude(it.account(), group));
-    }
-
-    private boolean mayExclude(AccountId owner, GroupName group) {
-        try {
-            return rescue.node().owners().owner(owner).currentOutline().mailboxes().stream()
-                    .flatMap(it -> it.acl().entries().stream())
-                    .filter(AclEntry::isNegative)
-                    .anyMatch(it ->
-                            it.identifier() instanceof AclIdentifier.Group(var named)
-                                    && group.spellings().contains(named));
-        } catch (MailException failure) {
-            return failure.error() != MailError.NO_SUCH_ACCOUNT;
-        }
+        return new Exclusions(rescue.node().core().identifiers(), rescue.node().owners())
+                .restOn(group, user);
     }
 }

@@ -176,14 +176,11 @@ record LostCredentials(Rescue rescue, AccountRecord own, AccountRecord there) {
                     LostChange.comment(login(), "a second factor was set up")
                             .repeatedBy(() -> require(wanted)));
         }
-        List<Octets> codes = here.get().recoveryCodes();
-        List<Octets> unused = codes.stream().filter(wanted.recoveryCodes()::contains).toList();
-        if (unused.equals(codes)) {
+        SecondFactor next = here.get().within(wanted);
+        List<Octets> unused = next.recoveryCodes();
+        if (unused.equals(here.get().recoveryCodes())) {
             return Optional.empty();
         }
-        var next =
-                new SecondFactor(
-                        wanted.seed(), Math.max(wanted.lastStep(), here.get().lastStep()), unused);
         return Optional.of(
                 LostChange.comment(
                                 login(),

@@ -1,5 +1,6 @@
 package io.culver.node.feature.standby.rescue;
 
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
@@ -7,7 +8,6 @@ import io.culver.node.feature.hold.store.Hold;
 import io.culver.node.feature.hold.store.HoldSections;
 import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.feature.hold.store.Holds;
-import io.culver.node.feature.hold.store.Matter;
 import io.culver.node.feature.hold.store.MatterAction;
 import io.culver.node.feature.hold.store.MatterActions;
 import io.culver.node.feature.standby.follower.ShippedHolds;
@@ -84,11 +84,7 @@ record LostHolds(Rescue rescue) {
                 there.get().holds().stream()
                         .filter(it -> !isReleasedSince(replaced, account, it))
                         .toList();
-        for (Hold hold : lost) {
-            store().mendIfDamaged(account, hold);
-            reopenInDomain(account, hold);
-        }
-        store().accept(account, lost);
+        store().regain(account, rescue.here().entry(account).map(DirectoryEntry::login), lost);
     }
 
     private boolean isReleasedSince(Instant time, AccountId account, Hold hold) {
@@ -96,21 +92,6 @@ record LostHolds(Rescue rescue) {
                 .filter(it -> it.matter().equals(hold.matter()))
                 .flatMap(it -> it.released().stream())
                 .anyMatch(it -> !it.began().isBefore(time));
-    }
-
-    /**
-     * A domain keeps its matter if the account still has its name. Others become the
-     * installation's.
-     */
-    private void reopenInDomain(AccountId account, Hold hold) {
-        boolean hasName =
-                rescue.here()
-                        .entry(account)
-                        .filter(it -> it.login().equals(hold.login()))
-                        .isPresent();
-        if (hasName && store().matters().of(hold).isEmpty()) {
-            store().matters().open(new Matter(hold.matter(), hold.name(), hold.placed()));
-        }
     }
 
     private void bringAction(Survey.Found found) {
@@ -125,19 +106,7 @@ record LostHolds(Rescue rescue) {
                                         .equals(found.key().section()))
                         .findAny()
                         .map(store()::actions);
-        if (action.isPresent()
-                && record.isPresent()
-                && record.get().all().stream().noneMatch(it -> isSame(it, action.get()))) {
-            record.get().add(action.get());
-        }
-    }
-
-    /** Without what the end of a hold removes from an action. */
-    private static boolean isSame(MatterAction one, MatterAction other) {
-        return one.time().equals(other.time())
-                && one.kind() == other.kind()
-                && one.by().equals(other.by())
-                && one.request().equals(other.request());
+        record.ifPresent(it -> it.addMissing(action.stream().toList()));
     }
 
     /**

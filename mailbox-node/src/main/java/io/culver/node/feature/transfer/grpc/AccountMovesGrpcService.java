@@ -110,6 +110,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
                         WriteAccountResponse.newBuilder()
                                 .addAllDropped(writer.finish())
                                 .addAllKept(writer.kept())
+                                .addAllTakenOver(writer.takenOver())
                                 .build(),
                 response);
     }

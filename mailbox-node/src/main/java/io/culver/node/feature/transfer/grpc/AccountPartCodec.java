@@ -191,7 +191,10 @@ public final class AccountPartCodec {
                         it.getMayBeOutdated(),
                         it.getKeepsRights(),
                         NumberCodec.modSeq(it.getReplacesDeleted()),
-                        it.getByOperator());
+                        it.getByOperator(),
+                        it.getRepeatsRevocations(),
+                        it.getTakesCredentials(),
+                        it.getRevivesErased());
         return new AccountPart.Beginning(
                 IdCodec.accountId(it.getAccountId()),
                 NameCodec.loginNames(it.getNamesList()),

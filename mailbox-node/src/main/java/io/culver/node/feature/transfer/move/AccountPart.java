@@ -40,10 +40,17 @@ public sealed interface AccountPart {
      * @param keepsRights see {@link ForeignRights}
      * @param replaces the last change of the deleted account that is removed for it; or zero
      * @param isByOperator false if an administrator brings it
+     * @param repeatsRevocations see {@link DeletedCopy}, which also uses the last two
      */
     record Terms(
-            boolean mayBeOutdated, boolean keepsRights, ModSeq replaces, boolean isByOperator) {
-        static final Terms NONE = new Terms(false, false, ModSeq.ZERO, false);
+            boolean mayBeOutdated,
+            boolean keepsRights,
+            ModSeq replaces,
+            boolean isByOperator,
+            boolean repeatsRevocations,
+            boolean takesCredentials,
+            boolean revivesErased) {
+        static final Terms NONE = new Terms(false, false, ModSeq.ZERO, false, false, false, false);
     }
 
     /**

@@ -16,6 +16,7 @@ import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.NewContent;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
+import io.culver.model.EntryId;
 import io.culver.model.GroupName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -67,6 +68,12 @@ public final class AccountWriter implements Arrival {
 
     /** The numbers that the account had reached here before it was deleted. */
     private Optional<AccountState.Counters> given = Optional.empty();
+
+    /** Absent unless the account may be older than what this store knows of it. */
+    private Optional<DeletedCopy> deleted = Optional.empty();
+
+    /** The last entry of the deleted account, if that can be undeleted. */
+    private Optional<EntryId> replaced = Optional.empty();
 
     private final ForeignRights rights = new ForeignRights();
 
@@ -134,14 +141,18 @@ public final class AccountWriter implements Arrival {
         terms = beginning.terms();
 
         try {
-            if (here.check(beginning)
-                    .filter(it -> !it.seq().equals(terms.replaces()))
-                    .isPresent()) {
+            replaced = here.check(beginning);
+            if (replaced.filter(it -> !it.seq().equals(terms.replaces())).isPresent()) {
                 throw new MailException(
                         MailError.ALREADY_EXISTS,
                         "The account was deleted here, and 'culver account undelete' can restore it; --replace gives it up");
             }
-            given = terms.mayBeOutdated() ? numbersOfDeleted(id) : Optional.empty();
+            Optional<AccountState> former =
+                    terms.mayBeOutdated() ? stateOfDeleted(id) : Optional.empty();
+            given = former.map(AccountState::counters);
+            if (terms.repeatsRevocations()) {
+                deleted = Optional.of(new DeletedCopy(here, beginning, former));
+            }
         } catch (RuntimeException refusal) {
             arriving.remove(id);
             throw refusal;
@@ -151,9 +162,9 @@ public final class AccountWriter implements Arrival {
         store.accountLog().create(id, Head.EMPTY);
     }
 
-    private Optional<AccountState.Counters> numbersOfDeleted(AccountId id) {
+    private Optional<AccountState> stateOfDeleted(AccountId id) {
         try {
-            return Optional.of(owners.wholeState(id).readAny().state().counters());
+            return Optional.of(owners.wholeState(id).readAny().state());
         } catch (MailException failure) {
             failure.rethrowUnless(MailError.NO_SUCH_ACCOUNT, MailError.CORRUPTION);
             return Optional.empty();
@@ -237,6 +248,7 @@ public final class AccountWriter implements Arrival {
         if (replies != null) {
             replies.link(state);
         }
+        deleted = deleted.filter(it -> !it.isEarlierThan(state, replaced));
         if (terms.mayBeOutdated()) {
             here.lives().begin(id, given);
         }
@@ -248,10 +260,25 @@ public final class AccountWriter implements Arrival {
         write(end.record());
         end.holds().ifPresent(it -> here.holds().place(id, it));
         groups = here.users().groups().listedFor(id);
-        open(end.entry());
-        new ArrivalEnds(here).complete(end.entry());
+        complete(deleted.map(it -> it.repeatRevocations(end.entry())).orElse(end.entry()));
         leave();
         isComplete = true;
+    }
+
+    private void complete(DirectoryEntry entry) {
+        Optional<DeletedCopy> erased = deleted.filter(DeletedCopy::staysDeleted);
+        if (erased.isPresent() && erased.get().deleteAgain(entry)) {
+            here.holds().confirm(entry.account());
+            return;
+        }
+        DirectoryEntry named = erased.isPresent() ? entry.withDisabled(true) : entry;
+        open(named);
+        new ArrivalEnds(here).complete(named);
+    }
+
+    /** What was taken over from the account's deleted copy, in words. */
+    public List<String> takenOver() {
+        return deleted.map(DeletedCopy::lines).orElse(List.of());
     }
 
     private void write(AccountRecord record) {

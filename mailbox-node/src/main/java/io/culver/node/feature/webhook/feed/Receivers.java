@@ -2,6 +2,7 @@ package io.culver.node.feature.webhook.feed;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.culver.accounts.store.Registry;
 import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.mailbox.owner.Bookmark;
 import io.culver.mailbox.peer.Peers;
@@ -165,6 +166,16 @@ public final class Receivers {
     /** The names of a domain's receivers, also of those that are unreadable. */
     public List<EventReceiver.Name> namesOf(DomainName domain) {
         return stored.namesOf(domain);
+    }
+
+    /**
+     * Whether the registry of another store has this very receiver, and has not begun to remove it.
+     */
+    public boolean isIn(Registry other, EventReceiver receiver) {
+        return new StoredReceivers(other, stored.secrets())
+                .find(receiver.name())
+                .filter(it -> it.number() == receiver.number() && !it.isRemoved())
+                .isPresent();
     }
 
     public Optional<EventReceiver> find(EventReceiver.Name name) {

@@ -1,4 +1,4 @@
-package io.culver.node.feature.standby.rescue;
+package io.culver.node.feature.takeover;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
@@ -9,26 +9,15 @@ import io.culver.model.AclEntry;
 import io.culver.model.MailboxId;
 import io.culver.model.Rights;
 import io.culver.model.RightsChange;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Rights on a mailbox that were taken away: removed from an entry, or added to a negative one. */
-record Revocation(MailboxId mailbox, AclEntry taken) {
-    /** Those of the lost time, always in the same order. */
-    static List<Revocation> of(Fork fork) {
-        List<Revocation> all = new ArrayList<>();
-        for (MailboxState before : fork.mailboxes()) {
-            fork.there()
-                    .mailbox(before.id())
-                    .ifPresent(it -> all.addAll(between(before, it.acl())));
-        }
-        return all;
-    }
+public record Revocation(MailboxId mailbox, AclEntry taken) {
 
-    static List<Revocation> between(MailboxState before, AccessControlList after) {
+    public static List<Revocation> between(MailboxState before, AccessControlList after) {
         return Stream.concat(beyond(before.acl(), after, false), beyond(after, before.acl(), true))
                 .sorted(Comparator.comparing(AclEntry::name))
                 .map(it -> new Revocation(before.id(), it))
@@ -36,7 +25,7 @@ record Revocation(MailboxId mailbox, AclEntry taken) {
     }
 
     /** The rights in one list that the other lacks. */
-    static Stream<AclEntry> beyond(
+    public static Stream<AclEntry> beyond(
             AccessControlList one, AccessControlList other, boolean isNegative) {
         return one.entries().stream()
                 .filter(it -> it.isNegative() == isNegative)
@@ -53,7 +42,7 @@ record Revocation(MailboxId mailbox, AclEntry taken) {
      * Absent if the mailbox is gone, or the request would replace the entry of another user of that
      * name.
      */
-    Optional<Request> in(AccountState state) {
+    public Optional<Request> in(AccountState state) {
         RightsChange change =
                 taken.isNegative()
                         ? new RightsChange.Add(taken.rights())
@@ -69,11 +58,11 @@ record Revocation(MailboxId mailbox, AclEntry taken) {
         return entry.name().equals(taken.name()) && !entry.identifier().equals(taken.identifier());
     }
 
-    void addTo(OpenCommit commit) {
+    public void addTo(OpenCommit commit) {
         in(commit.state()).ifPresent(commit::addRescued);
     }
 
-    String words(AccountState state) {
+    public String words(AccountState state) {
         return "%s loses the rights %s on %s"
                 .formatted(
                         taken.identifier().name(),

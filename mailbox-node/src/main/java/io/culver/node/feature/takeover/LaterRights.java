@@ -1,0 +1,118 @@
+package io.culver.node.feature.takeover;
+
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Annotations;
+import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.owner.AccountOwner;
+import io.culver.model.AccessControlList;
+import io.culver.model.AnnotationName;
+import io.culver.model.MailboxId;
+import io.culver.model.Octets;
+import io.culver.model.sieve.ScriptName;
+import io.culver.model.sieve.UserScripts;
+import io.culver.node.frame.access.SupportConsent;
+import io.culver.node.frame.api.Repetition;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** What a later log of an account lets others read, and its filter send. */
+public record LaterRights(Map<MailboxId, AccessControlList> acls, Annotations annotations) {
+    /** Also matches in comments and strings, which stops a filter too many at worst. */
+    private static final Pattern SENDS = Pattern.compile("(?i)\\b(redirect|notify|vacation)\\b");
+
+    private static final Pattern INCLUDES = Pattern.compile("(?i)\\binclude\\b");
+
+    /** Annotations that give access as long as they exist, with the words for their end. */
+    private static final List<Map.Entry<AnnotationName, String>> MARKS =
+            List.of(
+                    Map.entry(SupportConsent.NAME, "the consent to support is withdrawn"),
+                    Map.entry(AnnotationName.SHARED_ACCOUNT, "it is no shared account"));
+
+    /** Keeps nothing of the messages. */
+    public static LaterRights of(AccountState state) {
+        return new LaterRights(
+                state.mailboxes().stream()
+                        .collect(Collectors.toMap(MailboxState::id, MailboxState::acl)),
+                state.annotations());
+    }
+
+    /** Whether an account has anything that a later log could have revoked. */
+    static boolean concern(AccountState own) {
+        Map<AnnotationName, Octets> values = own.annotations().values();
+        return own.aclEntries() > 0
+                || inUse(own.annotations()).values().stream().anyMatch(LaterRights::maySend)
+                || MARKS.stream().anyMatch(it -> values.containsKey(it.getKey()));
+    }
+
+    static boolean maySend(String script) {
+        return SENDS.matcher(script).find();
+    }
+
+    /** The active script, and all that it may include. */
+    private static Map<ScriptName, String> inUse(Annotations annotations) {
+        UserScripts scripts = UserScripts.of(annotations.values());
+        if (scripts.active().isEmpty()) {
+            return Map.of();
+        }
+        String active = scripts.text(scripts.active().get());
+        return INCLUDES.matcher(active).find()
+                ? scripts.texts()
+                : Map.of(scripts.active().get(), active);
+    }
+
+    private static Optional<ScriptName> active(Annotations annotations) {
+        return UserScripts.of(annotations.values()).active();
+    }
+
+    /** Later shares and scripts are never taken, as they may be an intruder's. */
+    public List<Repetition> repeatIn(AccountOwner owner) {
+        AccountState own = owner.currentOutline();
+        List<Repetition> all = new ArrayList<>();
+        for (MailboxState mailbox :
+                own.mailboxes().stream()
+                        .sorted(Comparator.comparing(MailboxState::name))
+                        .toList()) {
+            for (Revocation it : revocations(mailbox)) {
+                it.in(own).ifPresent(request -> all.add(repeating(it.words(own), request, owner)));
+            }
+        }
+        Map<ScriptName, String> scripts = inUse(own.annotations());
+        boolean isSame =
+                scripts.equals(inUse(annotations))
+                        && active(own.annotations()).equals(active(annotations));
+        if (!isSame && scripts.values().stream().anyMatch(LaterRights::maySend)) {
+            all.add(
+                    repeating(
+                            "the filter sends mail and was changed, so it is deactivated",
+                            new Request.SetMetadata(Optional.empty(), UserScripts.deactivate()),
+                            owner));
+        }
+        for (Map.Entry<AnnotationName, String> mark : MARKS) {
+            if (own.annotations().values().containsKey(mark.getKey())
+                    && !annotations.values().containsKey(mark.getKey())) {
+                all.add(
+                        repeating(
+                                mark.getValue(),
+                                new Request.SetMetadata(
+                                        Optional.empty(), Map.of(mark.getKey(), Optional.empty())),
+                                owner));
+            }
+        }
+        return all;
+    }
+
+    /** The deletion of a mailbox has ended its shares, too. */
+    private List<Revocation> revocations(MailboxState mailbox) {
+        return Revocation.between(mailbox, acls.getOrDefault(mailbox.id(), AccessControlList.NONE));
+    }
+
+    private static Repetition repeating(String text, Request request, AccountOwner owner) {
+        return Repetition.revoking(text, () -> owner.executeAll(List.of(request)));
+    }
+}
