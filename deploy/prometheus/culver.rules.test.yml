@@ -344,6 +344,20 @@ tests:
               summary: "Accounts may be missing, so mail for unknown addresses waits: no_account"
               runbook: docs/operating/backup.md#mail-for-unknown-addresses-waits
 
+  - name: CulverStoreClosed waits for 1h
+    interval: 1m
+    input_series:
+      - {series: 'culver_store_closed{job="culver"}', values: '1x70'}
+    alert_rule_test:
+      - {alertname: CulverStoreClosed, eval_time: 55m, exp_alerts: []}
+      - alertname: CulverStoreClosed
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver}
+            exp_annotations:
+              summary: "A restored store defers all logins and deliveries until it is adopted"
+              runbook: docs/operating/backup.md#after-a-restore
+
   - name: CulverLongSuspension waits for 3d
     interval: 1m
     input_series:

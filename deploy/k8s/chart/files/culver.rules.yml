@@ -579,6 +579,14 @@ groups:
         annotations:
           summary: "The store has never been backed up to another disk"
           runbook: docs/operating/backup.md#when-backups-are-missing
+      - alert: CulverStoreClosed
+        expr: >-
+          max by (job, namespace) (culver_store_closed) == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "A restored store defers all logins and deliveries until it is adopted"
+          runbook: docs/operating/backup.md#after-a-restore
       - alert: CulverSweepingPaused
         expr: >-
           max by (job, namespace) (culver_sweeping_paused) == 1

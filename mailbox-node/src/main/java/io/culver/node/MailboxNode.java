@@ -69,16 +69,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A mailbox node: the core, and the topics around it. ADR 0068 */
 public final class MailboxNode implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(MailboxNode.class);
-
     /** All topics. A topic that others need is a field of the node; any other is created here. */
     static final List<Listed<?>> TOPICS =
             List.of(
@@ -478,7 +473,7 @@ public final class MailboxNode implements AutoCloseable {
      */
     public void stop() {
         if (!isStopped.getAndSet(true)) {
-            endEach(Topic::stop);
+            TopicEnds.run(topics, Topic::stop);
         }
     }
 
@@ -487,21 +482,7 @@ public final class MailboxNode implements AutoCloseable {
     public void close() {
         stop();
         core.node().threads().stopBackgroundWork();
-        endEach(Topic::close);
+        TopicEnds.run(topics, Topic::close);
         core.close();
-    }
-
-    /** A topic ends before the topics that it needs. */
-    private void endEach(Consumer<Topic> end) {
-        for (Topic topic : topics.reversed()) {
-            try {
-                end.accept(topic);
-            } catch (RuntimeException e) {
-                log.atWarn()
-                        .addKeyValue("topic", topic.getClass().getSimpleName())
-                        .setCause(e)
-                        .log("A topic did not stop cleanly");
-            }
-        }
     }
 }

@@ -351,6 +351,7 @@ class OldMailTest {
             server.run("account delete ada --now");
             eventually(() -> bucket.objects().contents().size() == 2);
             server.run("account unpack " + folder.resolve("ada.pack"));
+            server.run("account undelete ada");
             try (ImapClient client = server.inbox()) {
                 assertMail(FEW, client);
             }

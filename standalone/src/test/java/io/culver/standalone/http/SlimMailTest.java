@@ -102,7 +102,7 @@ class SlimMailTest {
             run("objects", "move");
             run("account", "pack", user.name(), file);
             run("account", "delete", user.name(), "--now");
-            run("account", "unpack", file);
+            run("account", "unpack", "--as-packed", file);
             run("objects", "move"); // which leaves messages whose metas lack the header
             assertSlim(api, root);
         }

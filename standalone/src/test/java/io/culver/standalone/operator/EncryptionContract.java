@@ -292,6 +292,7 @@ abstract class EncryptionContract {
             masters.addKey();
             assertSays("those of 2 erased accounts were left out", site.must(masters.rotate()));
             site.must("account unpack " + pack);
+            site.must("account undelete returning");
             noteBackup(site);
 
             String said = site.must("encryption retire " + fingerprint(1));

@@ -83,7 +83,8 @@ final class OperatorSteps {
         here().custody.all(false).stream()
                 .filter(it -> it.id.equals(packed.id) || it.name.equals(packed.name))
                 .forEach(customer::delete);
-        boolean isDone = here().operate(it -> "account unpack --replace " + pack.of(it));
+        boolean isDone =
+                here().operate(it -> "account unpack --replace --as-packed " + pack.of(it));
         if (isDone) {
             arrive(pack.custody);
         }

@@ -320,7 +320,7 @@ final class SimulatedOperator {
                         : pack.file();
         return desk.run(
                 site,
-                "account unpack " + file + (replaces ? " --replace" : ""),
+                "account unpack --as-packed " + file + (replaces ? " --replace" : ""),
                 _ -> {
                     assertFalse(isCut, "a file that is cut short was unpacked");
                     assertEquals(pack.carried(), site.carried(pack.account().name()));

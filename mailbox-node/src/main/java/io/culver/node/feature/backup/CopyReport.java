@@ -23,12 +23,22 @@ final class CopyReport {
     CopyReport(StoreCopy copy, MeterRegistry meters) {
         this.copy = copy;
         Gauge.builder("culver_sweeping_paused", this, it -> it.isPaused ? 1 : 0).register(meters);
+        Gauge.builder("culver_store_closed", this, it -> it.isClosed() ? 1 : 0).register(meters);
         report();
     }
 
     Round round() {
         Duration period = Duration.ofHours(1);
         return Round.every(period, "store-copy", _ -> report()).firstAfter(period);
+    }
+
+    /** Reads nothing once the store is open. A standby serves nobody anyway. */
+    private boolean isClosed() {
+        try {
+            return copy.isClosed() && !copy.isHeld();
+        } catch (MailException _) {
+            return false; // an outage has alerts of its own
+        }
     }
 
     private void report() {

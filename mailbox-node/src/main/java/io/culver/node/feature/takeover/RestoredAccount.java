@@ -2,6 +2,7 @@ package io.culver.node.feature.takeover;
 
 import io.culver.accounts.access.ExtraCredential;
 import io.culver.accounts.credential.CredentialRepository;
+import io.culver.accounts.credential.SealedCredentials;
 import io.culver.accounts.directory.AccessChange;
 import io.culver.accounts.directory.AccountDeletion;
 import io.culver.accounts.directory.Groups;
@@ -13,6 +14,7 @@ import io.culver.accounts.store.PasswordHash;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.model.AccountId;
+import io.culver.model.Cause;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -20,6 +22,7 @@ import io.culver.model.MailException;
 import io.culver.node.admin.cluster.TakeOver;
 import io.culver.node.admin.sender.Delegates;
 import io.culver.node.admin.sender.SenderSections;
+import io.culver.node.feature.jmap.push.PushSections;
 import io.culver.node.frame.access.AccessSections;
 import io.culver.node.frame.api.Repetition;
 import io.culver.node.frame.api.Table;
@@ -50,7 +53,8 @@ record RestoredAccount(
     private static final List<Map.Entry<String, Section>> PASSING =
             List.of(
                     Map.entry("a login to the console", AccessSections.CONSOLE),
-                    Map.entry("the login link", AccessSections.LOGIN_LINKS));
+                    Map.entry("the login link", AccessSections.LOGIN_LINKS),
+                    Map.entry("push", PushSections.SUBSCRIPTIONS));
 
     private AccountId id() {
         return own.account();
@@ -106,6 +110,10 @@ record RestoredAccount(
 
     /** If only the other credentials are unreadable, the password is still compared. */
     private List<Repetition> credentials(DirectoryEntry there, Consumer<PasswordHash> password) {
+        if (here.records().credentials() instanceof SealedCredentials sealed
+                && sealed.lacksKey(id())) {
+            throw Cause.MISSING_KEY.because("that of its credentials");
+        }
         var repository = new CredentialRepository(here.records().credentials());
         List<ExtraCredential> others;
         try {

@@ -19,6 +19,7 @@ import io.culver.node.frame.api.Caller;
 import io.culver.node.frame.api.Operation;
 import io.culver.storage.LostChanges;
 import io.culver.storage.embedded.EmbeddedConfig;
+import io.micrometer.core.instrument.Gauge;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -44,9 +45,13 @@ class RestoredHoldsTest extends ExpiredMailFixture {
         assertEquals(
                 1, other.service.node().meters().get("culver_sweeping_paused").gauge().value());
 
+        Gauge closed = other.service.node().meters().get("culver_store_closed").gauge();
+        assertEquals(1, closed.value());
+
         Operation<?, ?> adoption =
                 byResync ? new ResyncAccount(Optional.empty(), true) : new AdoptStore();
         other.run(OPERATOR, adoption);
+        assertEquals(0, closed.value());
 
         clock.advance(BackupLimits.SWEEPING_PAUSE.minusMinutes(1));
         assertFalse(other.run(OPERATOR, new AdoptStore()).wasCopy());

@@ -14,7 +14,7 @@ import java.util.List;
 
 /** What the registry stores for Web Push. */
 public final class PushSections {
-    static final Section SUBSCRIPTIONS =
+    public static final Section SUBSCRIPTIONS =
             new Section(
                     "push-XYZ",
                     Section.ACCOUNT_ID,
