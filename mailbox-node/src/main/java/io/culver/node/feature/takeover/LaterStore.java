@@ -9,6 +9,7 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
+import io.culver.node.feature.takeover.later.LaterRights;
 import io.culver.storage.codec.SealingKeys;
 import java.util.List;
 import java.util.Optional;

@@ -23,6 +23,10 @@ import io.culver.node.admin.cluster.TakeOver;
 import io.culver.node.admin.sender.Delegates;
 import io.culver.node.admin.sender.SenderSections;
 import io.culver.node.feature.jmap.push.PushSections;
+import io.culver.node.feature.takeover.later.Exclusions;
+import io.culver.node.feature.takeover.later.LaterCredentials;
+import io.culver.node.feature.takeover.later.LaterRestrictions;
+import io.culver.node.feature.takeover.later.LaterRights;
 import io.culver.node.frame.access.AccessSections;
 import io.culver.node.frame.api.Repetition;
 import io.culver.node.frame.api.Table;
@@ -134,14 +138,9 @@ record RestoredAccount(
     private void setPassword(PasswordHash hash) {
         if (here.records().directory().replace(own, own.with(hash))
                 != AccountDirectory.Outcome.DONE) {
-            throw changedMeanwhile();
+            throw Repetition.overtaken();
         }
         here.revoked().changed(id(), AccessChange.PASSWORD);
-    }
-
-    static MailException changedMeanwhile() {
-        return new MailException(
-                MailError.UNAVAILABLE, "An account was changed meanwhile: repeat the command");
     }
 
     private List<Repetition> rights() {

@@ -13,6 +13,7 @@ import io.culver.node.admin.cluster.TakeOver;
 import io.culver.node.feature.hold.store.Hold;
 import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.feature.hold.store.Matter;
+import io.culver.node.feature.takeover.later.LaterRights;
 import io.culver.node.feature.webhook.feed.Receivers;
 import io.culver.node.frame.access.Administrator;
 import io.culver.node.frame.access.LaterAdministrators;

@@ -1,5 +1,8 @@
 package io.culver.node.frame.api;
 
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+
 /**
  * A change that a later record has, and a restored one lacks.
  *
@@ -15,6 +18,12 @@ public record Repetition(String text, Runnable action, boolean isGrant) {
 
     public static Repetition granting(String text, Runnable action) {
         return new Repetition(text, action, true);
+    }
+
+    /** For an action whose compare-and-set has lost. */
+    public static MailException overtaken() {
+        return new MailException(
+                MailError.UNAVAILABLE, "An account was changed meanwhile: repeat the command");
     }
 
     /** Only informs the operator. */

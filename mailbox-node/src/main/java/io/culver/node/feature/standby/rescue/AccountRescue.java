@@ -17,7 +17,7 @@ import io.culver.node.feature.standby.follower.LogCopy;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.SiteLimits;
 import io.culver.node.feature.standby.link.Survey;
-import io.culver.node.feature.takeover.Revocation;
+import io.culver.node.feature.takeover.later.Revocation;
 import io.culver.node.frame.access.SupportConsent;
 import java.util.List;
 import java.util.Map;

@@ -16,7 +16,7 @@ import io.culver.model.EntryId;
 import io.culver.model.Life;
 import io.culver.model.ModSeq;
 import io.culver.model.UidSet;
-import io.culver.node.feature.takeover.Revocation;
+import io.culver.node.feature.takeover.later.Revocation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.culver.node.feature.standby.rescue;
 import io.culver.model.AccountId;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
-import io.culver.node.feature.takeover.Exclusions;
+import io.culver.node.feature.takeover.later.Exclusions;
 import java.util.Optional;
 import java.util.Set;
 

@@ -19,7 +19,7 @@ import io.culver.model.Rights;
 import io.culver.model.UidSet;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.UserScripts;
-import io.culver.node.feature.takeover.Revocation;
+import io.culver.node.feature.takeover.later.Revocation;
 import io.culver.node.frame.api.TextForms;
 import java.util.ArrayList;
 import java.util.Comparator;

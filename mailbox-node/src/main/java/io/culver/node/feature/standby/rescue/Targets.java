@@ -5,7 +5,7 @@ import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.OpenCommit;
 import io.culver.mailbox.domain.Request;
 import io.culver.model.MailboxName;
-import io.culver.node.feature.takeover.Revocation;
+import io.culver.node.feature.takeover.later.Revocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

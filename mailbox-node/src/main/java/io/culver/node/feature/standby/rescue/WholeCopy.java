@@ -22,7 +22,7 @@ import io.culver.node.feature.standby.follower.RecordCopy;
 import io.culver.node.feature.standby.follower.StandbyNode;
 import io.culver.node.feature.standby.link.Primary;
 import io.culver.node.feature.standby.link.Survey;
-import io.culver.node.feature.takeover.Revocation;
+import io.culver.node.feature.takeover.later.Revocation;
 import io.culver.node.frame.record.AccountRecord;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.culver.node.feature.takeover;
+package io.culver.node.feature.takeover.later;
 
 import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.Registry;
@@ -49,7 +49,7 @@ public record LaterRestrictions(List<Map.Entry<String, Registry.Row>> rows) {
 
     private static void store(Registry own, Optional<Registry.Row> stored, Registry.Row row) {
         if (!stored.map(it -> own.replace(it, row.value())).orElseGet(() -> own.add(row))) {
-            throw RestoredAccount.changedMeanwhile();
+            throw Repetition.overtaken();
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.culver.node.feature.takeover;
+package io.culver.node.feature.takeover.later;
 
 import io.culver.accounts.access.ExtraCredential;
 import io.culver.accounts.access.ExtraCredential.ActsForOthers;
@@ -84,7 +84,7 @@ public record LaterCredentials(PasswordHash hash, List<ExtraCredential> others) 
      * Whether an account's password is locked, or is this one. Otherwise it was set after the
      * restore.
      */
-    boolean mayReplace(PasswordHash own) {
+    public boolean mayReplace(PasswordHash own) {
         return own.equals(PasswordHash.LOCKED) || isSamePassword(own);
     }
 

@@ -1,4 +1,4 @@
-package io.culver.node.feature.takeover;
+package io.culver.node.feature.takeover.later;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Annotations;
@@ -43,14 +43,14 @@ public record LaterRights(Map<MailboxId, AccessControlList> acls, Annotations an
     }
 
     /** Whether an account has anything that a later log could have revoked. */
-    static boolean concern(AccountState own) {
+    public static boolean concern(AccountState own) {
         Map<AnnotationName, Octets> values = own.annotations().values();
         return own.aclEntries() > 0
                 || inUse(own.annotations()).values().stream().anyMatch(LaterRights::maySend)
                 || MARKS.stream().anyMatch(it -> values.containsKey(it.getKey()));
     }
 
-    static boolean maySend(String script) {
+    public static boolean maySend(String script) {
         return SENDS.matcher(script).find();
     }
 

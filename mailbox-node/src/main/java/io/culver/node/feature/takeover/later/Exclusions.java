@@ -1,4 +1,4 @@
-package io.culver.node.feature.takeover;
+package io.culver.node.feature.takeover.later;
 
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.sharing.AclIdentifiers;

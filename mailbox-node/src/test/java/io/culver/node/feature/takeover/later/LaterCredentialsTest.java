@@ -1,4 +1,4 @@
-package io.culver.node.feature.takeover;
+package io.culver.node.feature.takeover.later;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
