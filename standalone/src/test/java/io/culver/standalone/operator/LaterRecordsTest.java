@@ -120,6 +120,17 @@ class LaterRecordsTest {
         assertFalse(site.must("account show " + ADA).contains("sales@"));
     }
 
+    private static void endOtherAccess(Site site) {
+        site.must("account disable cy");
+        site.must("group remove staff bob");
+        site.must("mailbox sender --remove %s bob".formatted(ADA));
+        site.must("account acts-for-others dee off");
+        site.must("administrator remove panel");
+        site.must("administrator renew helpdesk");
+        site.must("receiver remove archive");
+        site.must("domain suspend example.net");
+    }
+
     @Test
     void aLaterBackupEndsEachKindOfAccess() throws IOException {
         Site site = siteWith(ADA, "bob", "cy", "dee");
@@ -136,14 +147,7 @@ class LaterRecordsTest {
         Path monday = backUp(site, "monday");
         revokeAccess(site);
         String laptop = appPassword(site, "laptop");
-        site.must("account disable cy");
-        site.must("group remove staff bob");
-        site.must("mailbox sender --remove %s bob".formatted(ADA));
-        site.must("account acts-for-others dee off");
-        site.must("administrator remove panel");
-        site.must("administrator renew helpdesk");
-        site.must("receiver remove archive");
-        site.must("domain suspend example.net");
+        endOtherAccess(site);
         Path tuesday = backUp(site, "tuesday");
         site.restore(monday);
 
@@ -308,5 +312,9 @@ class LaterRecordsTest {
         site.must("account undelete " + ADA);
         assertTrue(opens(site, ADA, Site.PASSWORD));
         site.must("account verify --all --content");
+
+        site.must("account delete --now " + ADA);
+        site.must("account unpack --replace " + pack);
+        assertTrue(opens(site, ADA, Site.PASSWORD));
     }
 }

@@ -14,6 +14,7 @@ import io.culver.node.feature.hold.store.Hold;
 import io.culver.node.feature.hold.store.HoldStore;
 import io.culver.node.feature.hold.store.Matter;
 import io.culver.node.feature.takeover.later.LaterRights;
+import io.culver.node.feature.webhook.domain.EventReceiver;
 import io.culver.node.feature.webhook.feed.Receivers;
 import io.culver.node.frame.access.Administrator;
 import io.culver.node.frame.access.LaterAdministrators;
@@ -116,19 +117,16 @@ record RestoredSettings(
 
     void administrators() {
         for (Administrator own : here.administrators().all()) {
-            findings.repeat(
-                    "administrator " + own.name(),
-                    () -> {
-                        Optional<Administrator> there =
-                                later.read(
-                                        "an administrator",
-                                        it ->
-                                                LaterAdministrators.find(
-                                                        it.accounts().registry(), own));
-                        return here.administrators()
-                                .against(own, there, order.takesCredentials().test(own.name()));
-                    });
+            findings.repeat("administrator " + own.name(), () -> administrator(own));
         }
+    }
+
+    private List<Repetition> administrator(Administrator own) {
+        Optional<Administrator> there =
+                later.read(
+                        "an administrator",
+                        it -> LaterAdministrators.find(it.accounts().registry(), own));
+        return here.administrators().against(own, there, order.takesCredentials().test(own.name()));
     }
 
     void others() {
@@ -146,11 +144,12 @@ record RestoredSettings(
                                 "webhooks", it -> receivers.isIn(it.accounts().registry(), own)))
                 .map(it ->
                         Repetition.revoking(
-                                "the receiver " + it.name() + " is removed",
-                                () -> {
-                                    var _ = receivers.remove(it.name());
-                                }))
+                                "the receiver " + it.name() + " is removed", () -> remove(it)))
                 .toList();
+    }
+
+    private void remove(EventReceiver receiver) {
+        var _ = here.events().receivers().remove(receiver.name());
     }
 
     private List<Repetition> suspensions() {
