@@ -61,6 +61,7 @@ import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.Status;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -105,6 +106,9 @@ public final class DeliveryHost implements AutoCloseable {
 
     /** The methods of the mailbox service that were called. */
     final List<String> calls = new CopyOnWriteArrayList<>();
+
+    /** The methods that the mailbox service lacks, as one of an earlier release does. */
+    final List<String> unknown = new CopyOnWriteArrayList<>();
 
     /** What filters have sent. */
     final KeptMail relay = new KeptMail();
@@ -218,14 +222,25 @@ public final class DeliveryHost implements AutoCloseable {
                                     ServerCall<Q, R> call,
                                     Metadata headers,
                                     ServerCallHandler<Q, R> next) {
-                                calls.add(
-                                        String.valueOf(
-                                                call.getMethodDescriptor().getBareMethodName()));
-                                return next.startCall(call, headers);
+                                if (recorded(call)) {
+                                    return next.startCall(call, headers);
+                                }
+                                return new ServerCall.Listener<>() {};
                             }
                         })
                 .build()
                 .start();
+    }
+
+    /** Returns false if the call is refused as unknown. */
+    private boolean recorded(ServerCall<?, ?> call) {
+        String method = String.valueOf(call.getMethodDescriptor().getBareMethodName());
+        calls.add(method);
+        if (unknown.contains(method)) {
+            call.close(Status.UNIMPLEMENTED, new Metadata());
+            return false;
+        }
+        return true;
     }
 
     /** Makes the mailbox service unreachable. */

@@ -75,7 +75,8 @@ class FailedLookupTest {
             }
             return address.value().contains("unknown")
                     ? Optional.empty()
-                    : Optional.of(new Recipient(new AccountId(UUID.randomUUID()), "", false));
+                    : Optional.of(
+                            new Recipient(new AccountId(UUID.randomUUID()), address, "", false));
         }
 
         @Override
@@ -137,7 +138,7 @@ class FailedLookupTest {
         }
 
         @Override
-        public List<FilterMail.Permit> permit(AccountId account, List<FilterMail> mails) {
+        public List<FilterMail.Permit> permit(Recipient recipient, List<FilterMail> mails) {
             return mails.stream().map(_ -> FilterMail.Permit.GRANTED).toList();
         }
 

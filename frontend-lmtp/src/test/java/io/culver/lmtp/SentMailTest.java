@@ -74,12 +74,47 @@ class SentMailTest {
         }
     }
 
+    /** Each call costs statements. These are the calls that 0.7 makes for the same deliveries. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "keep;                                     | FindRecipient Append Append",
+                "if false { redirect \"b@example.net\"; } | FindRecipient Append Append",
+                "discard;                                  | FindRecipient Append NoteUndelivered",
+                "require \"vacation\"; vacation \"Away\"; | FindRecipient Append Append"
+            })
+    void aDeliveryThatSendsNothingAsksForNoPermit(String script, String calls)
+            throws IOException, InterruptedException {
+        try (DeliveryHost host = host("sender", script)) {
+            host.deliver("eve@example.com", ADA, "To: " + ADA + "\n\n");
+            if (script.contains("vacation")) {
+                host.relay.await(1);
+                assertTrue(host.calls.contains("PermitSending"));
+            }
+            host.calls.clear();
+
+            host.deliver("eve@example.com", ADA, "To: " + ADA + "\n\n");
+
+            assertEquals(calls, String.join(" ", host.calls));
+        }
+    }
+
+    @Test
+    void redirectsWhileTheNodeIsOfTheLastRelease() throws IOException {
+        try (DeliveryHost host = host("sender", "redirect \"bob@example.net\";")) {
+            host.unknown.add("PermitSending");
+            host.deliver("eve@example.com", ADA, "Subject: news\n\n");
+            assertEquals(1, host.relay.sent.size());
+        }
+    }
+
     @Test
     void sendsNothingWithoutAPermit() throws IOException {
         var error = new AtomicReference<>(MailError.UNAVAILABLE);
         DeliveryHost host = host("sender", "redirect \"bob@example.net\";");
         try (host) {
-            host.checkSending((_, _) -> {
+            host.checkSending((_, _, _) -> {
                 throw new MailException(Objects.requireNonNull(error.get()), "No permit");
             });
             assertTrue(host.offer("eve@example.com", ADA, "Subject: waits\n\n").startsWith("451"));

@@ -4,6 +4,7 @@ import io.culver.mailbox.contents.SendingCheck;
 import io.culver.mailbox.owner.LogReceiver;
 import io.culver.mailbox.owner.LogReceiver.Decided;
 import io.culver.model.AccountId;
+import io.culver.model.LoginName;
 import io.culver.model.Undelivered;
 import io.culver.model.sieve.FilterMail;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public final class CoreHooks {
     private volatile BiConsumer<AccountId, Undelivered> undelivered = (_, _) -> {};
 
     private volatile SendingCheck sending =
-            (_, mails) -> Collections.nCopies(mails.size(), FilterMail.Permit.GRANTED);
+            (_, _, mails) -> Collections.nCopies(mails.size(), FilterMail.Permit.GRANTED);
 
     CoreHooks() {}
 
@@ -55,8 +56,9 @@ public final class CoreHooks {
         sending = check;
     }
 
-    List<FilterMail.Permit> permitSending(AccountId account, List<FilterMail> mails) {
-        return sending.permit(account, mails);
+    List<FilterMail.Permit> permitSending(
+            AccountId account, LoginName user, List<FilterMail> mails) {
+        return sending.permit(account, user, mails);
     }
 
     /** Adds what can {@linkplain LogReceiver#check refuse} a request. */

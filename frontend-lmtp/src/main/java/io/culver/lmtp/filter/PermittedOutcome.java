@@ -1,11 +1,12 @@
 package io.culver.lmtp.filter;
 
 import io.culver.lmtp.store.MailStore;
-import io.culver.model.AccountId;
+import io.culver.lmtp.store.Recipient;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.sieve.FilterMail;
+import io.culver.model.sieve.FilterMail.Kind;
 import io.culver.proto.log.LogFacts;
 import io.culver.sieve.delivery.Action;
 import io.culver.sieve.delivery.Delivery;
@@ -13,33 +14,38 @@ import io.culver.sieve.delivery.Outcome;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes from an outcome what the user's script may not send now. The account's node decides that,
- * and is called only if the script would send something. Scripts for all users need no permit.
+ * Removes from an outcome what its scripts may not send now. The account's node decides that, and
+ * is called only if they would send something.
  */
 record PermittedOutcome(
-        AccountId id, RecipientAccount account, Delivery delivery, MailStore store) {
+        Recipient recipient,
+        RecipientAccount account,
+        Delivery delivery,
+        MailStore store,
+        Outcome outcome) {
     private static final Logger log = LoggerFactory.getLogger(PermittedOutcome.class);
 
     /** Fails if the node cannot decide now about a redirect or a rejection. */
-    Outcome of(Outcome outcome) {
-        List<Action> own =
-                outcome.actions().stream().filter(it -> !outcome.global().contains(it)).toList();
-        List<FilterMail> wanted = own.stream().flatMap(this::mailsOf).distinct().toList();
+    Outcome get() {
+        List<FilterMail> wanted =
+                outcome.actions().stream().flatMap(this::mailsOf).distinct().toList();
         if (wanted.isEmpty()) {
             return outcome;
         }
         List<FilterMail.Permit> permits;
         try {
-            permits = store.permit(id, wanted);
+            permits = store.permit(recipient, wanted);
         } catch (MailException failure) {
-            return undecided(outcome, own, wanted, failure);
+            return undecided(wanted, failure);
         }
         Set<FilterMail> withheld = new HashSet<>();
         for (int i = 0; i < wanted.size(); i++) {
@@ -48,11 +54,7 @@ record PermittedOutcome(
                 logWithheld(wanted.get(i), permits.get(i));
             }
         }
-        if (withheld.isEmpty()) {
-            return outcome;
-        }
         return without(
-                outcome,
                 withheld,
                 permits.contains(FilterMail.Permit.LIMITED)
                         ? Optional.of(limited())
@@ -66,12 +68,14 @@ record PermittedOutcome(
     }
 
     /** Replies and notifications never delay mail. */
-    private Outcome undecided(
-            Outcome outcome, List<Action> own, List<FilterMail> wanted, MailException failure) {
-        if (failure.isTemporary() && own.stream().anyMatch(PermittedOutcome::takesMessage)) {
+    private Outcome undecided(List<FilterMail> wanted, MailException failure) {
+        if (failure.isTemporary()
+                && outcome.actions().stream().anyMatch(PermittedOutcome::takesMessage)) {
             throw failure;
         }
-        return without(outcome, Set.copyOf(wanted), Optional.of(failure));
+        return without(
+                wanted.stream().filter(it -> !it.isGlobal()).collect(Collectors.toSet()),
+                Optional.of(failure));
     }
 
     private static boolean takesMessage(Action action) {
@@ -81,22 +85,19 @@ record PermittedOutcome(
     private Stream<FilterMail> mailsOf(Action action) {
         return switch (action) {
             case Action.Store _ -> Stream.empty();
-            case Action.Redirect it -> Stream.of(forward(it.address()));
-            case Action.Notify it -> it.recipients().stream().map(PermittedOutcome::forward);
+            case Action.Redirect it -> Stream.of(mail(it, Kind.FORWARD, it.address()));
+            case Action.Notify it -> it.recipients().stream().map(to -> mail(it, Kind.FORWARD, to));
             case Action.Reply it when account.hasSeen(FilteredDelivery.id(it)) -> Stream.empty();
-            case Action.Reply it -> Stream.of(new FilterMail(FilterMail.Kind.REPLY, it.to()));
-            case Action.Reject it ->
-                    Stream.of(
-                            new FilterMail(
-                                    FilterMail.Kind.REJECTION,
-                                    FilteredDelivery.isMailed(it, delivery)
-                                            ? delivery.sender()
-                                            : ""));
+            case Action.Reply it -> Stream.of(mail(it, Kind.REPLY, it.to()));
+            case Action.Reject it when FilteredDelivery.isMailed(it, delivery) ->
+                    Stream.of(mail(it, Kind.REJECTION, delivery.sender()));
+            case Action.Reject it when outcome.global().contains(it) -> Stream.empty();
+            case Action.Reject it -> Stream.of(mail(it, Kind.REJECTION, ""));
         };
     }
 
-    private static FilterMail forward(String address) {
-        return new FilterMail(FilterMail.Kind.FORWARD, address);
+    private FilterMail mail(Action action, Kind kind, String to) {
+        return new FilterMail(kind, to, outcome.global().contains(action));
     }
 
     /**
@@ -105,20 +106,18 @@ record PermittedOutcome(
      *
      * @param failure of which the user gets a notice
      */
-    private Outcome without(
-            Outcome outcome, Set<FilterMail> withheld, Optional<MailException> failure) {
+    private Outcome without(Set<FilterMail> withheld, Optional<MailException> failure) {
+        if (withheld.isEmpty()) {
+            return outcome;
+        }
         List<Action> actions = new ArrayList<>();
         boolean hasLostRedirect = false;
         for (Action action : outcome.actions()) {
-            if (outcome.global().contains(action)
-                    || mailsOf(action).noneMatch(withheld::contains)) {
+            if (mailsOf(action).noneMatch(withheld::contains)) {
                 actions.add(action);
             } else if (action instanceof Action.Notify it) {
-                actions.add(
-                        it.withRecipients(
-                                it.recipients().stream()
-                                        .filter(to -> !withheld.contains(forward(to)))
-                                        .toList()));
+                Stream<FilterMail> rest = mailsOf(it).filter(mail -> !withheld.contains(mail));
+                actions.add(it.withRecipients(rest.map(FilterMail::to).toList()));
             } else {
                 hasLostRedirect |= action instanceof Action.Redirect;
             }
@@ -128,12 +127,13 @@ record PermittedOutcome(
             actions.add(
                     Action.Store.unchanged(needsInbox ? MailboxName.INBOX : delivery.mailbox()));
         }
+        Optional<Outcome.Failure> ofUser =
+                failure.map(it -> new Outcome.Failure(Optional.empty(), it));
         return new Outcome(
                 actions,
                 outcome.global(),
                 outcome.seen(),
-                outcome.failure()
-                        .or(() -> failure.map(it -> new Outcome.Failure(Optional.empty(), it))),
+                outcome.failure().or(() -> ofUser),
                 outcome.edits());
     }
 
@@ -147,15 +147,16 @@ record PermittedOutcome(
     private void logWithheld(FilterMail mail, FilterMail.Permit permit) {
         if (permit == FilterMail.Permit.LIMITED) {
             log.atWarn()
-                    .addKeyValue(LogFacts.ACCOUNT, id)
+                    .addKeyValue(LogFacts.ACCOUNT, recipient.account())
                     .addKeyValue("to", mail.to())
                     .log(
                             "Sieve script has sent to too many addresses; the account may be taken over");
         } else {
             log.atInfo()
-                    .addKeyValue(LogFacts.ACCOUNT, id)
+                    .addKeyValue(LogFacts.ACCOUNT, recipient.account())
                     .addKeyValue("to", mail.to())
-                    .log("Sieve script sends nothing, as its account is paused");
+                    .addKeyValue("reason", permit.name().toLowerCase(Locale.ROOT))
+                    .log("Sieve script may not send; the message is kept");
         }
     }
 }

@@ -166,8 +166,7 @@ public final class SieveFilter implements AutoCloseable {
         ScriptSequence scripts = forAll.around(account.script());
         Outcome decided = decide(mail, account, () -> scripts.run(delivery, recipient, now()));
         Outcome outcome =
-                new PermittedOutcome(mail.recipient().account(), recipient, delivery, store)
-                        .of(decided);
+                new PermittedOutcome(mail.recipient(), recipient, delivery, store, decided).get();
         String id = mail.isQueued() ? mail.id().toString() : "";
         var actions = new RecipientActions(mail, message, store);
         try (Relay.Connection relay = outbox.connection(mail.recipient().account(), leaveSlot)) {

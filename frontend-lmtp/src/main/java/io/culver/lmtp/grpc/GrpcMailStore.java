@@ -100,6 +100,10 @@ public final class GrpcMailStore implements MailStore {
             return Optional.of(
                     new Recipient(
                             IdCodec.accountId(found.getAccountId()),
+                            new LoginName(
+                                    found.getIsCatchAll()
+                                            ? found.getCatchAllUser()
+                                            : found.getUser()),
                             found.getDetail(),
                             found.getIsSuspended()));
         } catch (MailException refusal) {
@@ -252,9 +256,17 @@ public final class GrpcMailStore implements MailStore {
     }
 
     @Override
-    public List<FilterMail.Permit> permit(AccountId account, List<FilterMail> mails) {
-        var request = PermitSendingRequest.newBuilder().setAccountId(IdCodec.encode(account));
-        mails.forEach(it -> request.addMailsBuilder().setKind(it.kind().name()).setTo(it.to()));
+    public List<FilterMail.Permit> permit(Recipient recipient, List<FilterMail> mails) {
+        AccountId account = recipient.account();
+        var request =
+                PermitSendingRequest.newBuilder()
+                        .setUser(recipient.user().value())
+                        .setAccountId(IdCodec.encode(account));
+        mails.forEach(it ->
+                request.addMailsBuilder()
+                        .setKind(it.kind().name())
+                        .setTo(it.to())
+                        .setIsGlobal(it.isGlobal()));
         try {
             return calls
                     .read(() -> filters(account).permitSending(request.build()))

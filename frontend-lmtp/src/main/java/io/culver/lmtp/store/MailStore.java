@@ -90,8 +90,8 @@ public interface MailStore {
     /** The same for one id. Returns false if it is remembered already. */
     boolean rememberIfNew(AccountId account, String key, Duration time);
 
-    /** Returns a permit for each mail of the user's own script, and counts those that it grants. */
-    List<FilterMail.Permit> permit(AccountId account, List<FilterMail> mails);
+    /** Returns a permit for each mail of the scripts, and counts those that it grants. */
+    List<FilterMail.Permit> permit(Recipient recipient, List<FilterMail> mails);
 
     /** Records that a message was not stored. Never fails. */
     void note(AccountId account, Undelivered mail);

@@ -71,7 +71,7 @@ class FilteredDeliveryTest {
 
     private final Set<String> seen = new HashSet<>();
     private final Recipient recipient =
-            new Recipient(new AccountId(UUID.randomUUID()), "lists", false);
+            new Recipient(new AccountId(UUID.randomUUID()), new LoginName("me"), "lists", false);
     private final Logger log = (Logger) LoggerFactory.getLogger(RecipientActions.class);
     private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
     private final List<String> notices = new ArrayList<>();
@@ -183,7 +183,7 @@ class FilteredDeliveryTest {
         }
 
         @Override
-        public List<FilterMail.Permit> permit(AccountId account, List<FilterMail> mails) {
+        public List<FilterMail.Permit> permit(Recipient recipient, List<FilterMail> mails) {
             return mails.stream().map(_ -> FilterMail.Permit.GRANTED).toList();
         }
 

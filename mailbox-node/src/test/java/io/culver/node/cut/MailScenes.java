@@ -69,6 +69,10 @@ final class MailScenes {
                         .then("sieve delete-global {place:'before'}"),
                 Scene.of("sieve delete-global {place:'before'}")
                         .after("sieve put-global {place:'before', script:'keep;'}"),
+                Scene.of("account confirm {account:$ada}")
+                        .after(
+                                "absence set {account:$ada, state:'on', text:'Away'}",
+                                "account disable {account:$ada}"),
                 Scene.of(RULE),
                 Scene.of("filter remove {account:$ada, id:$id}").after(RULE),
                 Scene.of("absence set {account:$ada, state:'on', text:'Away'}"));

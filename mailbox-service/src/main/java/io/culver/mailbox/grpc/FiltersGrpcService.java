@@ -12,6 +12,7 @@ import io.culver.model.sieve.FilterMail;
 import io.culver.model.sieve.SeenIds;
 import io.culver.proto.AttemptCodec;
 import io.culver.proto.IdCodec;
+import io.culver.proto.NameCodec;
 import io.culver.proto.mailbox.v1.FiltersGrpc;
 import io.culver.proto.mailbox.v1.MaySendAsRequest;
 import io.culver.proto.mailbox.v1.MaySendAsResponse;
@@ -25,6 +26,7 @@ import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,14 +114,19 @@ public final class FiltersGrpcService extends FiltersGrpc.FiltersImplBase {
         if (request.getMailsCount() > MAILS_AT_ONCE) {
             throw new MailException(MailError.INVALID, "Too many mails to permit");
         }
-        List<FilterMail> mails =
-                request.getMailsList().stream()
-                        .map(it ->
-                                new FilterMail(
-                                        named(FilterMail.Kind.values(), it.getKind()), it.getTo()))
-                        .toList();
+        List<FilterMail> mails = new ArrayList<>();
+        for (PermitSendingRequest.Mail it : request.getMailsList()) {
+            mails.add(
+                    new FilterMail(
+                            named(FilterMail.Kind.values(), it.getKind()),
+                            it.getTo(),
+                            it.getIsGlobal()));
+        }
         var answer = PermitSendingResponse.newBuilder();
-        sending.permit(IdCodec.accountId(request.getAccountId()), mails)
+        sending.permit(
+                        IdCodec.accountId(request.getAccountId()),
+                        NameCodec.loginName(request.getUser()),
+                        mails)
                 .forEach(it -> answer.addPermits(it.name()));
         Unary.answer(response, answer.build());
     }

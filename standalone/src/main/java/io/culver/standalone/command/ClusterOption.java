@@ -50,6 +50,11 @@ final class ClusterOption {
     }
 
     private Map<String, Object> values() throws IOException {
+        return values(file);
+    }
+
+    /** The keys of a configuration file, if one is given, and of the environment. */
+    static Map<String, Object> values(@Nullable Path file) throws IOException {
         Map<String, Object> values = new HashMap<>();
         if (file != null) {
             values.putAll(ConfigFile.read(file));

@@ -31,7 +31,11 @@ public final class CommandTree {
 
     /** Subcommands of {@code account} with a class of their own. */
     private static final List<Class<?>> ACCOUNT_COMMANDS =
-            List.of(MoveAccountCommand.class, PackAccountCommand.class, UnpackAccountCommand.class);
+            List.of(
+                    MoveAccountCommand.class,
+                    PackAccountCommand.class,
+                    PausedAccountsCommand.class,
+                    UnpackAccountCommand.class);
 
     /** A command that is made only when it is needed. */
     private record Entry(String word, Supplier<CommandLine> command) {}

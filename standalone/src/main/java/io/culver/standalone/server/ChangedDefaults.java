@@ -50,6 +50,10 @@ public final class ChangedDefaults {
                 notes.add(
                         "forwards leave under the user's address; if your MTA rewrites senders, or gives Culver internal addresses, set culver.sieve.redirect-sender to 'sender'");
             }
+            if (forwards) {
+                notes.add(
+                        "disabled accounts and users who have left stop forwarding and replying: 'account paused' lists them; filters send to at most culver.sieve.addresses-per-hour addresses");
+            }
             if ((isAll || role == Role.SEARCH) && settings.search().attachments()) {
                 notes.add(
                         "searches of bodies fail while no worker for documents can start; if search_attachments_skipped_total has the reason 'start', mend that, or turn off culver.search.attachments");

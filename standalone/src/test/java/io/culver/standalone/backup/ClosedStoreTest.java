@@ -1,5 +1,6 @@
 package io.culver.standalone.backup;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,9 +9,13 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
+import io.culver.testkit.net.SmtpSink;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +66,35 @@ class ClosedStoreTest {
             assertTrue(run("cluster status").contains("copy of a backup"));
         }
         assertFalse(Files.exists(folder.resolve("original/store/SUCCESSOR")));
+    }
+
+    @Test
+    void theFiltersOfARehearsalSendNothing() throws IOException {
+        Commands.rehearse(data).close();
+        Path script = Files.writeString(folder.resolve("script"), "redirect \"b@example.net\";");
+        Path global =
+                Files.writeString(
+                        folder.resolve("global"),
+                        "require \"copy\"; redirect :copy \"c@example.net\";");
+        byte[] message = "Subject: offer\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+        Map<String, Object> keys = new HashMap<>(LMTP);
+        try (var relay = new SmtpSink(0)) {
+            keys.put("culver.lmtp.relay", "127.0.0.1:" + relay.address().getPort());
+            keys.put("culver.sieve.before", global.toString());
+            try (CulverServer server = Commands.serve(data, keys);
+                    var mta = new LmtpClient(server.lmtp().orElseThrow().address())) {
+                run("sieve put ada main " + script);
+                run("sieve activate ada main");
+                mta.greet();
+
+                assertTrue(mta.deliver("ada@example.org", message).startsWith("250"));
+                assertEquals(List.of(), relay.accepted());
+
+                run("cluster adopt");
+                assertTrue(mta.deliver("ada@example.org", message).startsWith("250"));
+                assertEquals(2, relay.accepted().size());
+            }
+        }
     }
 
     private String run(String words) {

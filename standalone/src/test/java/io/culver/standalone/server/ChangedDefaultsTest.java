@@ -56,11 +56,11 @@ class ChangedDefaultsTest {
     void namesTheSenderOfForwardsUnlessAnotherIsChosen() {
         String relay = "culver.lmtp.relay";
         String key = "culver.sieve.redirect-sender";
+        List<String> notes =
+                ChangedDefaults.of(Map.of(relay, "127.0.0.1:25", DOCUMENTS, false), false, PLENTY);
+        assertNames(key, notes.subList(0, notes.size() - 1));
         assertNames(
-                key,
-                ChangedDefaults.of(Map.of(relay, "127.0.0.1:25", DOCUMENTS, false), false, PLENTY));
-        assertEquals(
-                List.of(),
+                "account paused",
                 ChangedDefaults.of(
                         Map.of(relay, "127.0.0.1:25", key, "sender", DOCUMENTS, false),
                         false,

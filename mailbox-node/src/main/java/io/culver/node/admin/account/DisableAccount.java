@@ -16,7 +16,8 @@ import io.culver.node.frame.api.Right;
         givesNoAccess = true,
         text = {
             "Refuses all logins to an account, and ends its sessions.",
-            "Its mail is kept until the account is enabled or deleted."
+            "Its mail is kept until the account is enabled or deleted.",
+            "Its forwards, replies and shares are paused until 'account confirm'."
         })
 public record DisableAccount(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)

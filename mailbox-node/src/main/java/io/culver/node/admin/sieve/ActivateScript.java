@@ -3,6 +3,7 @@ package io.culver.node.admin.sieve;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptName;
+import io.culver.model.sieve.UserScripts;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -34,7 +35,8 @@ public record ActivateScript(
                         on.caller(),
                         on.accounts().names().entry(account),
                         presentPassword); // a script can forward
-        new StoredScripts(on, account).change(it -> it.activate(name));
+        UserScripts set = new StoredScripts(on, account).change(it -> it.activate(name));
+        StoredScripts.confirm(on, account, PausedFilters.allOf(set, name));
         return new Done();
     }
 

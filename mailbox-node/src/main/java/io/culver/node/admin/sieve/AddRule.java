@@ -80,6 +80,8 @@ public record AddRule(
             requireRoom(rules, on.topic().language().redirects());
             return filters.with(rules, true);
         });
+        StoredScripts.confirm(
+                on, account, rule.forward().map(PausedFilters::forward).stream().toList());
         return new Added(rule.id());
     }
 

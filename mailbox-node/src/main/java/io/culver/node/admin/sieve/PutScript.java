@@ -5,6 +5,7 @@ import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.ScriptText;
+import io.culver.model.sieve.UserScripts;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -49,7 +50,8 @@ public record PutScript(
         AccountId user = on.accounts().names().entry(account).account();
         Optional<String> warning =
                 on.topic().language().warning(text, it -> on.topic().senders().allows(user, it));
-        scripts.change(it -> it.put(name, text));
+        UserScripts set = scripts.change(it -> it.put(name, text));
+        StoredScripts.confirm(on, account, PausedFilters.allOf(set, name));
         return new Stored(warning);
     }
 

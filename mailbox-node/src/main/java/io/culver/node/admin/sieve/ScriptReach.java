@@ -21,11 +21,12 @@ import java.util.TreeSet;
 final class ScriptReach {
     private final Map<String, String> stored = new HashMap<>();
 
-    /** The texts of the scripts that may run, by their names. */
     private final Map<String, String> running = new HashMap<>();
 
     private final Set<String> commands = new HashSet<>();
     private final Set<String> replying = new HashSet<>();
+    private final Set<String> rejecting = new HashSet<>();
+    private final Map<String, Set<String>> targetsOfScripts = new HashMap<>();
     private final Set<String> targets = new LinkedHashSet<>();
     private final Map<String, Integer> discards = new TreeMap<>();
 
@@ -41,6 +42,20 @@ final class ScriptReach {
     /** The addresses of its redirects and notifications. */
     Set<String> targets() {
         return targets;
+    }
+
+    /** Those that one script names itself. */
+    Set<String> targets(String script) {
+        return targetsOfScripts.getOrDefault(script, Set.of());
+    }
+
+    /** The texts of the scripts that may run, by their names. */
+    Map<String, String> running() {
+        return running;
+    }
+
+    boolean rejects(String script) {
+        return rejecting.contains(script);
     }
 
     /** The number of commands that discard or reject mail, for each script that has any. */
@@ -86,9 +101,14 @@ final class ScriptReach {
         for (Call call : calls) {
             commands.add(call.name());
             if (call.name().matches("redirect|notify")) {
-                targets.add(lastString(call, isEncoded));
+                String target = lastString(call, isEncoded);
+                targets.add(target);
+                targetsOfScripts.computeIfAbsent(script, _ -> new HashSet<>()).add(target);
             } else if (call.name().matches("discard|e?reject")) {
                 discards.merge(script, 1, Integer::sum);
+                if (!call.name().equals("discard")) {
+                    rejecting.add(script);
+                }
             } else if (call.name().equals("vacation")) {
                 replying.add(script);
             } else if (call.name().equals("include") && !SieveText.has("global", call)) {

@@ -2,6 +2,8 @@ package io.culver.node.admin.sieve;
 
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.email.SetError;
 import io.culver.node.frame.api.Table;
 import java.nio.charset.StandardCharsets;
@@ -104,6 +106,17 @@ public record SentCounts(Registry registry, RelaySetting limits) {
      */
     Set<Target> reach(AccountId account, List<Target> targets, Instant time) {
         Instant minute = time.truncatedTo(ChronoUnit.MINUTES);
+        try {
+            return count(account, targets, minute);
+        } catch (MailException failure) {
+            failure.rethrowUnless(MailError.CORRUPTION);
+            table(account)
+                    .deleteIfDamaged(account.toString()); // or it would stop forwards for ever
+            return count(account, targets, minute);
+        }
+    }
+
+    private Set<Target> count(AccountId account, List<Target> targets, Instant minute) {
         Set<Target> counted = new HashSet<>();
         table(account)
                 .update(
@@ -154,11 +167,6 @@ public record SentCounts(Registry registry, RelaySetting limits) {
                 budgets.forEach(
                         (budget, digests) -> minutes.add(new Reached(minute, budget, digests))));
         return new ByFilters(minutes);
-    }
-
-    /** Lets the counts begin anew if their row is damaged. */
-    void repair(AccountId account) {
-        table(account).deleteIfDamaged(account.toString());
     }
 
     private Table<Hour> table(AccountId account) {

@@ -2,7 +2,10 @@ package io.culver.node.admin.sieve;
 
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.AnnotationName;
 import io.culver.model.LoginName;
+import io.culver.model.Octets;
+import io.culver.model.sieve.UserScripts;
 import io.culver.node.admin.account.Switch;
 import io.culver.node.frame.api.Argument;
 import io.culver.node.frame.api.Call;
@@ -69,35 +72,45 @@ public record SetAbsence(
         }
         List<String> addresses =
                 addresses(on.accounts().names().entry(account), on.topic().forms());
-        scripts.change(stored -> {
-            var filters = new SimpleFilters(stored);
-            AbsenceNote before = filters.requireAbsence();
-            var note =
-                    new AbsenceNote(
-                            state == Switch.ON,
-                            subject.map(it -> SieveText.line("subject", it, FilterLimits.LINE))
-                                    .orElse(before.subject()),
-                            text.map(it -> SieveText.lines("text", it, FilterLimits.TEXT))
-                                    .orElse(before.text()),
-                            text.map(SieveText::withLf).orElse(before.text()).equals(before.text())
-                                    ? before.html()
-                                    : "",
-                            begin,
-                            end,
-                            addresses);
-            if (note.isOn() && note.text().isBlank() && note.html().isEmpty()) {
-                throw SieveText.invalid("text", "the note needs a text");
-            }
-            if (note.isOn() && on.caller().isByLink()) {
-                filters.requireNoStoppedRules();
-            }
-            boolean isNothing =
-                    before.equals(AbsenceNote.NONE)
-                            && note.text().isEmpty()
-                            && note.subject().isEmpty();
-            return isNothing ? Map.of() : filters.with(note);
-        });
-        return Absence.of(scripts.read(), on);
+        boolean isByLink = on.caller().isByLink();
+        UserScripts set =
+                scripts.change(stored -> changes(stored, begin, end, addresses, isByLink));
+        StoredScripts.confirm(on, account, PausedFilters.allOf(set, UserScripts.ABSENCE));
+        return Absence.of(set, on);
+    }
+
+    private Map<AnnotationName, Optional<Octets>> changes(
+            UserScripts stored,
+            Optional<Instant> begin,
+            Optional<Instant> end,
+            List<String> addresses,
+            boolean isByLink) {
+        var filters = new SimpleFilters(stored);
+        AbsenceNote before = filters.requireAbsence();
+        var note =
+                new AbsenceNote(
+                        state == Switch.ON,
+                        subject.map(it -> SieveText.line("subject", it, FilterLimits.LINE))
+                                .orElse(before.subject()),
+                        text.map(it -> SieveText.lines("text", it, FilterLimits.TEXT))
+                                .orElse(before.text()),
+                        text.map(SieveText::withLf).orElse(before.text()).equals(before.text())
+                                ? before.html()
+                                : "",
+                        begin,
+                        end,
+                        addresses);
+        if (note.isOn() && note.text().isBlank() && note.html().isEmpty()) {
+            throw SieveText.invalid("text", "the note needs a text");
+        }
+        if (note.isOn() && isByLink) {
+            filters.requireNoStoppedRules();
+        }
+        boolean isNothing =
+                before.equals(AbsenceNote.NONE)
+                        && note.text().isEmpty()
+                        && note.subject().isEmpty();
+        return isNothing ? Map.of() : filters.with(note);
     }
 
     static Instant seconds(String argument, Instant time) {

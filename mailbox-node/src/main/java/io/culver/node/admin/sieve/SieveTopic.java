@@ -5,6 +5,7 @@ import io.culver.accounts.directory.SenderRule;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.standing.Pauses;
 import io.culver.node.frame.access.AccessTopic;
 import io.culver.node.frame.access.OwnPassword;
 import io.culver.node.frame.api.Commands;
@@ -23,7 +24,8 @@ public record SieveTopic(
         OwnPassword ownPassword,
         SieveLanguage language,
         SenderRule senders,
-        RelaySetting relay)
+        RelaySetting relay,
+        Pauses pauses)
         implements Topic {
     public static final Commands<SieveTopic> COMMANDS =
             new Commands<>(
@@ -31,6 +33,7 @@ public record SieveTopic(
                             ActivateScript.class,
                             AddRule.class,
                             CheckScript.class,
+                            ConfirmAccount.class,
                             ShowSieveLimits.class,
                             DeactivateScript.class,
                             DeleteGlobalScript.class,
@@ -56,7 +59,14 @@ public record SieveTopic(
             MailboxService core, AccessTopic access, SieveLanguage language, RelaySetting relay) {
 
         var counts = new SentCounts(core.accounts().store().registry(), relay);
-        core.hooks().onSending(new SendingPermits(core.mail().owners(), counts, core.node()));
+        core.hooks()
+                .onSending(
+                        new SendingPermits(
+                                core.mail().owners(),
+                                core.mail().pauses(),
+                                core.copy(),
+                                counts,
+                                core.node()));
         return new SieveTopic(
                 core.mail().owners(),
                 core.mail().globalScripts(),
@@ -65,6 +75,7 @@ public record SieveTopic(
                 access.ownPassword(),
                 language,
                 core.accounts().recipients().senderRule(),
-                relay);
+                relay,
+                core.mail().pauses());
     }
 }

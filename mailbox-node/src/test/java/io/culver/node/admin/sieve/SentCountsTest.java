@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.model.AccountId;
+import io.culver.model.Octets;
 import io.culver.model.email.SetError;
 import io.culver.node.admin.sieve.SentCounts.Budget;
 import io.culver.node.admin.sieve.SentCounts.Target;
@@ -66,6 +67,17 @@ class SentCountsTest {
         assertFalse(reaches(Budget.SENDERS, "c@x", 0));
         assertTrue(reaches(Budget.COMPUTED, "c@x", 0) && reaches(Budget.WRITTEN, "d@x", 0));
         assertThrows(SetError.class, () -> counts.add(account, 1, NOW));
+    }
+
+    @Test
+    void aDamagedRowStopsNoForward() {
+        String section = SendingSections.SENT.of(account).text();
+        assertTrue(
+                registry.add(
+                        new Registry.Row(
+                                section, account.toString(), Octets.wrap(new byte[] {1}))));
+
+        assertTrue(reaches(Budget.WRITTEN, "a@x", 0));
     }
 
     @Test
